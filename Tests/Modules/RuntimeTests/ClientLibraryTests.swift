@@ -14,7 +14,7 @@ struct ClientLibraryTests {
     private let uuid = #"{"__type__": "uuid", "__value__": {"hex": "3f0c1c5e8a414d0b9c772b6f5a1e0001"}}"#
     private let embed = #"{"callbacks": null, "errbacks": null, "chain": null, "chord": null}"#
 
-    @Test("kombu's typed values are their texts and numbers")
+    @Test("kombu's typed values are read as plain texts and numbers")
     func kombu() throws {
         let time = #"{"__type__": "datetime", "__value__": "2100-01-02T03:04:05.678000+00:00"}"#
         let request = try routes.bookingRequest.received(
@@ -39,7 +39,7 @@ struct ClientLibraryTests {
         #expect(request.message.problems.map(\.code) == [.malformed])
     }
 
-    @Test("Celery's task is its arguments")
+    @Test("a Celery task is unpacked to its arguments")
     func celery() throws {
         let request = #"{"request_id": \#(uuid), \#(passenger)}"#
         let firstProtocol = """
@@ -54,7 +54,7 @@ struct ClientLibraryTests {
         #expect(try routes.queryDestinations.received("[[], {}, \(embed)]").message == DestinationsQuery())
     }
 
-    @Test("a text or binary value of AMQP 1.0 is its contents")
+    @Test("an AMQP 1.0 text or binary value is unpacked to its contents")
     func proton() throws {
         let note = String(repeating: "x", count: 200)
         let bodies: [(head: [UInt8], text: String)] = [
@@ -73,14 +73,14 @@ struct ClientLibraryTests {
         }
     }
 
-    @Test("another value of AMQP 1.0 is named as the cause")
+    @Test("any other AMQP 1.0 value is refused with an error that names it")
     func protonMap() throws {
         let start: [UInt8] = [0x00, 0x53, 0x77, 0xD1, 0x00, 0x00, 0x00, 0x74, 0x00, 0x00, 0x00, 0x0A, 0xA1, 0x0A]
         let disposition = try #require(routes.bookingRequest.refusal(start + Array("request_id".utf8)))
         #expect(try disposition.answer(as: CommandReply.self).detail?.contains("is a value of AMQP 1.0") == true)
     }
 
-    @Test("PHP's empty array is a query without fields, but no command")
+    @Test("PHP's empty array is accepted as a query without fields, but not as a command")
     func php() throws {
         #expect(try routes.queryReport.received("[]").message.isUnfiltered)
         #expect(routes.bookingCancel.refusal(Array("[]".utf8))?.deadLetterReason == "not_json_object")

@@ -6,8 +6,8 @@ import Testing
 
 @Suite("Connections to the operations port")
 struct ConnectionLimitTests {
-    @Test("whose client doesn't take the answer end")
-    func untaken() async throws {
+    @Test("a connection is closed if its client does not read the response")
+    func unreadResponse() async throws {
         let port = UInt16(try FreePort.take())
         let (ending, end) = AsyncStream<Void>.makeStream()
         let server = try await serve(on: port) { _ in
@@ -25,7 +25,7 @@ struct ConnectionLimitTests {
         withExtendedLifetime(client) {}
     }
 
-    @Test("whose request comes byte by byte end")
+    @Test("a connection is closed if its request arrives too slowly")
     func trickling() async throws {
         let port = UInt16(try FreePort.take())
         let server = try await serve(on: port) { Response(text: "\(await $0.body(upTo: 4_000)?.count ?? -1)") }
@@ -36,7 +36,7 @@ struct ConnectionLimitTests {
     }
 
     @Test(
-        "give pages the request as it was sent, or a refusal",
+        "a page receives the request as it was sent, and an invalid request is refused",
         arguments: [
             ("GET /a/b?x=1%202&y HTTP/1.1\r\nCookie: m=1; n=a=b\r\n\r\n", "200", "GET /a/b x=1%202&y a=b 0"),
             ("GET http://host:80/a?x HTTP/1.1\r\nCookie: an=1\r\ncookie: n=2\r\n\r\n", "200", "GET /a x 2 0"),
@@ -62,7 +62,7 @@ struct ConnectionLimitTests {
         #expect(response.hasPrefix("HTTP/1.1 \(status) ") && response.hasSuffix("\r\n\r\n" + body), "\(response)")
     }
 
-    @Test("end without the last chunk if a body fails, so that no client takes it for whole", arguments: [false, true])
+    @Test("a body that fails has no last chunk, so that the client sees it is incomplete", arguments: [false, true])
     func incomplete(fails: Bool) async throws {
         let port = UInt16(try FreePort.take())
         let server = try await serve(on: port, idleTimeout: 60) { _ in
@@ -79,7 +79,7 @@ struct ConnectionLimitTests {
         #expect(response.hasSuffix("\r\n\r\n3\r\none\r\n3\r\ntwo\r\n" + (fails ? "" : "0\r\n\r\n")), "\(response)")
     }
 
-    @Test("that are silent end")
+    @Test("an idle connection is closed")
     func silent() async throws {
         let port = UInt16(try FreePort.take())
         let server = try await serve(on: port)
@@ -88,7 +88,7 @@ struct ConnectionLimitTests {
     }
 
     @Test(
-        "that wait for their clients keep nobody out: the oldest are closed",
+        "idle connections do not lock other clients out, because the oldest are closed",
         arguments: [
             "", "GET /rea", "POST /login HTTP/1.1\r\nContent-Length: 9999\r\n\r\n1", "GET /login HTTP/1.1\r\n\r\n",
         ])
@@ -110,7 +110,7 @@ struct ConnectionLimitTests {
         try await eventually("no more than the limit stay open") { idle.count { $0.send("X") } <= 2 }
     }
 
-    @Test("above a number of requests in progress are refused at once, except for probes")
+    @Test("requests above the concurrency limit are refused immediately, except for probes")
     func busy() async throws {
         let port = UInt16(try FreePort.take())
         let progress = Progress()

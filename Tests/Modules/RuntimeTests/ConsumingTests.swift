@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Acknowledgements")
 struct AckTrackerTests {
-    @Test("messages that are done behind a slow one can be acknowledged singly, and only once")
+    @Test("messages that finish behind a slow message can be acknowledged individually, and only once")
     func outOfOrder() {
         var acks = AckTracker()
         let positions = [acks.record(1, 1), acks.record(2, 2), acks.record(3, 1)]
@@ -16,7 +16,7 @@ struct AckTrackerTests {
         #expect(last == 2 && acks.isEmpty)
     }
 
-    @Test("cover only what is done without a gap")
+    @Test("an acknowledgement covers only consecutive handled messages")
     func gaps() {
         var acks = AckTracker()
         for tag in 1...6 { #expect(acks.record(UInt64(tag), 1) == tag) }
@@ -26,7 +26,7 @@ struct AckTrackerTests {
         #expect(acks.finish([4, 6]) == 6)
     }
 
-    @Test("end at the last in any order of completion")
+    @Test("the acknowledged tags increase to the last tag, in any order of completion")
     func anyOrder() {
         for _ in 0..<100 {
             var acks = AckTracker()
@@ -38,7 +38,7 @@ struct AckTrackerTests {
         }
     }
 
-    @Test("leave a bundle until all its events are done")
+    @Test("a bundle is acknowledged only when all its events are done")
     func bundles() {
         var acks = AckTracker()
         #expect([acks.record(1, 3, size: 30), acks.record(2, 1, size: 5), acks.record(3, 2, size: 7)] == [1, 4, 5])
@@ -63,7 +63,7 @@ struct DeliveryBufferTests {
         }
     }
 
-    @Test("hands over whatever has arrived, up to the limit, in order")
+    @Test("returns the waiting messages in order, up to the limit")
     func batches() async {
         let buffer = DeliveryBuffer()
         buffer.put(deliveries(1...5))
@@ -71,7 +71,7 @@ struct DeliveryBufferTests {
         #expect(await buffer.take(3)?.map(\.id) == [4, 5])
     }
 
-    @Test("wakes a taker when something arrives")
+    @Test("wakes a waiting worker when messages arrive")
     func waking() async {
         let buffer = DeliveryBuffer()
         async let batch = buffer.take(10)
@@ -79,7 +79,7 @@ struct DeliveryBufferTests {
         #expect(await batch?.map(\.id) == [1, 2])
     }
 
-    @Test("collects acknowledgements, and says how soon they must be sent")
+    @Test("collects handled messages, and reports when they must be acknowledged without delay")
     func finishing() {
         let buffer = DeliveryBuffer()
         buffer.open(prefetch: 16, consumerID: "a")
@@ -91,7 +91,7 @@ struct DeliveryBufferTests {
         #expect(buffer.finish(deliveries(6...6)))
     }
 
-    @Test("ends every taker when it is closed")
+    @Test("returns nil to every waiting worker when it is closed")
     func closing() async {
         let buffer = DeliveryBuffer()
         async let first = buffer.take(10)

@@ -31,7 +31,7 @@ struct DryRunTests {
         #expect(previews == ["customer.forget", "flight.cancel", "dead-letter.edit", "dead-letter.replay"])
     }
 
-    @Test("true under any name asks for the preview", arguments: flags)
+    @Test("any spelling of the flag requests a preview if its value is true", arguments: flags)
     func previews(flag: String) throws {
         let erasure = try routes.customerForget.received(#"{"email": "a@b", \#(flag)}"#)
         #expect(erasure.message.preview == true && erasure.ignored.isEmpty)

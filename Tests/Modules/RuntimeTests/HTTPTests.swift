@@ -39,7 +39,7 @@ struct HTTPTests {
             .filter { !$0.hasPrefix("Date:") }
     }
 
-    @Test("HEAD gets the head of GET, and nothing after it", arguments: ["/livez", "/readyz", "/metrics", "/export"])
+    @Test("HEAD gets the same headers as GET, and no body", arguments: ["/livez", "/readyz", "/metrics", "/export"])
     func heads(path: String) async throws {
         try await withServer { port in
             let whole = try await Connection(to: port).ask("GET \(path) HTTP/1.1\r\n\r\n")
@@ -49,7 +49,7 @@ struct HTTPTests {
         }
     }
 
-    @Test("a client of HTTP/1.0 gets no chunks, and a reset if the body is incomplete", arguments: [false, true])
+    @Test("an HTTP/1.0 client gets no chunks, and a reset if the body is incomplete", arguments: [false, true])
     func noChunks(fails: Bool) async throws {
         try await withServer { port in
             let client = try Connection(to: port)
@@ -59,8 +59,8 @@ struct HTTPTests {
         }
     }
 
-    @Test("a client that waits is asked for its body", arguments: ["Content-Length: 2", "Transfer-Encoding: chunked"])
-    func asked(framing: String) async throws {
+    @Test("100 Continue is sent when the body is read", arguments: ["Content-Length: 2", "Transfer-Encoding: chunked"])
+    func expectContinue(framing: String) async throws {
         try await withServer { port in
             let client = try Connection(to: port)
             let head = "POST / HTTP/1.1\r\nExpect: 100-Continue\r\n\(framing)\r\n\r\n"
@@ -71,7 +71,7 @@ struct HTTPTests {
     }
 
     @Test(
-        "the first answer is the final one",
+        "no interim response precedes the final response",
         arguments: [
             ("POST / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 6\r\n\r\n", 200, "- / -1"),
             ("POST /unread HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n", 200, "- /unread 0"),
@@ -84,7 +84,7 @@ struct HTTPTests {
             ("GET /?to=http://a/b HTTP/1.1\r\nHost: h\r\nConnection: keep-alive\r\n\r\n", 200, "h /?to=http://a/b 0"),
             ("DELETE /metrics HTTP/1.1\r\n\r\n", 405, "\r\nAllow: GET, HEAD\r\n"),
         ])
-    func finalAnswer(request: String, status: Int, part: String) async throws {
+    func finalResponse(request: String, status: Int, part: String) async throws {
         try await withServer { port in
             let response = try await Connection(to: port).ask(request)
             #expect(response.hasPrefix("HTTP/1.1 \(status) ") && response.contains(part), "\(response)")
@@ -101,7 +101,7 @@ struct HTTPTests {
         }
     }
 
-    @Test("without IPv6 only :: falls back to IPv4, and only for that reason")
+    @Test("only :: falls back to IPv4, and only if IPv6 is unavailable")
     func fallback() async throws {
         func bound(_ host: String, failingWith code: Int32) async -> String? {
             try? await ListeningAddress.bind(host, port: 80) { address in

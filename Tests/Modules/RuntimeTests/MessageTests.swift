@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloRuntime
 
-@Suite("Messages published again")
+@Suite("Republished messages")
 struct RepublishingTests {
     private func delivery(_ message: AMQPMessage, from queue: String, exchange: String) -> Delivery {
         let amqp = AMQPDelivery(
@@ -13,7 +13,7 @@ struct RepublishingTests {
         return Delivery(amqp, from: queue, epoch: 1)
     }
 
-    @Test("name only a known encoding in their error, since each text makes a kind of dead letters")
+    @Test("name only a known encoding in their error, because each distinct text is a new kind of error")
     func encoding() {
         let details = ["ZSTD", "invented"].map { encoding in
             var message = AMQPMessage(body: [0xff])
@@ -25,7 +25,7 @@ struct RepublishingTests {
         #expect(details == ["no; its content_encoding is 'zstd'", "no"])
     }
 
-    @Test("lose their sender's priority, but not on their way to the dead letters")
+    @Test("lose their sender's priority, unless they are dead letters")
     func priority() {
         var message = AMQPMessage()
         message.priority = 9
@@ -77,7 +77,7 @@ struct AgeTests {
         #expect(86_400 * 30..<86_400 * 31 ~= age(Timestamp.now.unixSeconds - 86_400 * 30))
     }
 
-    @Test("begins at its arrival where the timestamp is missing or can't be right")
+    @Test("begins at its arrival if the timestamp is missing or implausible")
     func arrived() {
         let now = Timestamp.now.unixSeconds
         for timestamp in [nil, 0, 1, now + 3_600, now * 1_000, now * 1_000_000, now / 60, .max] as [UInt64?] {
@@ -103,7 +103,7 @@ struct BundlingTests {
             message: message.message)
     }
 
-    @Test("bring each event as it was published by itself")
+    @Test("unpack to the same events that were published individually")
     func unpacking() throws {
         var cause = AMQPMessage()
         cause.correlationID = "\"c\" 1"
@@ -123,7 +123,7 @@ struct BundlingTests {
         #expect(unpacked.allSatisfy { $0.routingKey == "booking.accepted" && $0.tag == 7 && $0.isRedelivered })
     }
 
-    @Test("bring an event as it is for our own services, where that differs")
+    @Test("contain the internal version of an event that has two versions")
     func internalBody() {
         func customer(_ name: String) -> CustomerRegistered {
             CustomerRegistered(
@@ -149,7 +149,7 @@ struct BundlingTests {
             OutgoingMessage.bundles(of: [OutgoingMessage(to: "x", routingKey: "y", message: AMQPMessage())]).isEmpty)
     }
 
-    @Test("leave what has not been begun when the buffer is closed")
+    @Test("keep their unhandled events when the buffer is closed")
     func partlyHandled() async {
         let buffer = DeliveryBuffer()
         let bundle = arrived(OutgoingMessage.bundles(of: (1...5).map { event("r-\($0)") })[0])
@@ -177,7 +177,7 @@ struct RetryScheduleTests {
         return Delivery(amqp, from: "work", epoch: 1)
     }
 
-    @Test("climb the delays and end in the dead letters")
+    @Test("follow the retry schedule and end in the dead letters")
     func schedule() {
         let retrySchedule = RetrySchedule(fast: false)
         let exchanges = (0...5).map {
@@ -198,7 +198,7 @@ struct RetryScheduleTests {
         #expect(retried.message.headers[FailureHeader.routingKey] == .text("booking.priced"))
     }
 
-    @Test("let a replayed letter fail once, and say when it took effect")
+    @Test("do not apply to a replayed dead letter, whose success is reported by a notice")
     func replays() {
         func delivery(in queue: String, exchange: String = "") -> Delivery {
             var message = AMQPMessage(body: [1])
@@ -233,7 +233,7 @@ struct RetryScheduleTests {
     }
 }
 
-@Test("No publisher can be named like the key of everybody's outcomes, and bind it as its own")
+@Test("no publisher name can equal the routing key that carries all publishers' outcomes")
 func keyForPublishers() {
     let key = RoutingKey.forPublishers
     #expect(Delivery.publisher(key) != key)

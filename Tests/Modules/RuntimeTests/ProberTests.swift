@@ -33,7 +33,7 @@ import Testing
         return statuses
     }
 
-    @Test("a server is unavailable after three rounds of refusals, and available after one answer")
+    @Test("a server is unavailable after three rounds of failures, and available after one success")
     func refusing() async throws {
         let prober = Prober(interval: 1, check: server.check)
         #expect(try await rounds(2, of: prober, while: .healthy) == [.unknown, .available])
@@ -43,7 +43,7 @@ import Testing
         #expect(try await rounds(2, of: prober, while: .healthy) == [.unavailable("refused"), .available])
     }
 
-    @Test("a silent server is unavailable as soon, and gets one check only")
+    @Test("a server that hangs is also unavailable after three rounds, and is checked only once")
     func silent() async throws {
         let prober = Prober(interval: 1, check: server.check)
         #expect(
@@ -54,7 +54,7 @@ import Testing
         #expect(prober.round() == .available)
     }
 
-    @Test("a single failure is forgiven")
+    @Test("a single failure does not make the server unavailable")
     func blip() async throws {
         let prober = Prober(interval: 1, check: server.check)
         var statuses: [Prober.Status] = []

@@ -26,7 +26,7 @@ struct ReplyAddressTests {
         return sample.delivery(from: "q").vetted(publisher: publisher, logins: logins).message.replyTo == queue
     }
 
-    @Test("no message from outside is answered in another publisher's queue, in any service")
+    @Test("no service sends the reply for an external message to another publisher's queue")
     func others() {
         for route in RouteTable.all where !route.senders.isEmpty {
             let logins = route.queues.contains { $0.hasPrefix("booking-intake.") } ? Logins() : nil
@@ -40,7 +40,7 @@ struct ReplyAddressTests {
         }
     }
 
-    @Test("an app_id does not outweigh what is verified")
+    @Test("an app_id does not override a verified name")
     func claims() {
         #expect(!getsReply(message("query.flights", app: "shop-8"), in: "shop-8.outcomes", logins: Logins()))
         #expect(!getsReply(message("query.report.shop-7", app: "shop-9"), in: "shop-9.outcomes"))
@@ -63,7 +63,7 @@ struct ReplyAddressTests {
         }
     }
 
-    @Test("a retry keeps its login, and a publisher can't forge one by the same header")
+    @Test("a retry keeps its login in a header, which a publisher cannot forge")
     func retried() {
         var sample = message("booking.request")
         sample.message.headers[FailureHeader.userID] = .text("shop-8")
@@ -72,7 +72,7 @@ struct ReplyAddressTests {
         #expect(getsReply(sample, in: "shop-8.outcomes", logins: Logins()))
     }
 
-    @Test("only a login stands in a record without a mark")
+    @Test("an author is marked as unverified unless the name is the login")
     func authors() {
         func received(login: String?, app: String?) -> Received<Int> {
             let delivery = message("destination.set", login: login, app: app).delivery(from: "q")

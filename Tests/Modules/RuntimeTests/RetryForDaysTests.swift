@@ -14,7 +14,7 @@ struct RetryForDaysTests {
         return Delivery(amqp, from: queue, epoch: 1)
     }
 
-    @Test("use the last delay again and again, for five days", arguments: [false, true])
+    @Test("repeat the last delay for five days", arguments: [false, true])
     func days(isFast: Bool) {
         let retrySchedule = RetrySchedule(fast: isFast)
         var message = AMQPMessage(body: [1])
@@ -34,7 +34,7 @@ struct RetryForDaysTests {
         #expect(delivery(message.headers).retried("why", on: retrySchedule, by: "s").exchange == Exchange.deadLetters)
     }
 
-    @Test("What is put back is at the end of its queue, as it came")
+    @Test("a requeued message goes to the queue that it came from, with its counters unchanged")
     func requeue() {
         let requeued = delivery([FailureHeader.attempts: .int(7)]).requeued
         #expect(requeued.exchange.isEmpty && requeued.routingKey == "work")

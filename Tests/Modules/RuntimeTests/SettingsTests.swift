@@ -22,7 +22,7 @@ struct SettingsTests {
         #expect(settings.files == TLSFiles())
     }
 
-    @Test("have no line break at their end, which files leave there")
+    @Test("lose the trailing line breaks that files add")
     func lineBreaks() throws {
         let settings = try settings([
             "AMQP_URL": "amqp://u:p@h/v\n", "HTTP_PORT": "1\r\n", "LOG_FORMAT": "json\n", "HTTP_HOST": "\n",
@@ -46,7 +46,7 @@ struct SettingsTests {
 
 @Suite("Metrics text")
 struct PrometheusTests {
-    @Test("is what Prometheus reads")
+    @Test("has Prometheus's exposition format")
     func text() {
         let registry = PrometheusRegistry()
         registry.makeCounter(label: "a.b", dimensions: [("queue", "q\"1\"")]).increment(by: 2)

@@ -7,7 +7,7 @@ import Testing
 struct TraceContextTests {
     private let valid = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
-    @Test("is read and written as W3C has it")
+    @Test("is read and written in the W3C format")
     func reading() throws {
         let traceContext = try #require(TraceContext(traceparent: valid, tracestate: "a=1"))
         #expect(traceContext.traceID == 0x4bf9_2f35_77b3_4da6_a3ce_929d_0e0e_4736)
@@ -22,7 +22,7 @@ struct TraceContextTests {
     }
 
     @Test(
-        "is none where it is written otherwise",
+        "is rejected if it is malformed",
         arguments: [
             "", "00", "4bf92f3577b34da6a3ce929d0e0e4736", "00-4BF92F3577B34DA6A3CE929D0E0E4736-00f067aa0ba902b7-01",
             "ff-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01",
@@ -50,7 +50,7 @@ struct TracingSettingsTests {
         #expect(none.sampler == TraceSampler(ratio: 1, followsParent: true))
     }
 
-    @Test("are OpenTelemetry's")
+    @Test("are read from OpenTelemetry's variables")
     func given() throws {
         let given = try settings([
             "OTEL_EXPORTER_OTLP_ENDPOINT": "http://[::1]:4318/tenant", "OTEL_TRACES_SAMPLER": "traceidratio",
@@ -66,7 +66,7 @@ struct TracingSettingsTests {
     }
 
     @Test(
-        "that can't be used are told, and count as not set",
+        "are reported and count as unset if they are invalid",
         arguments: [
             ("OTEL_EXPORTER_OTLP_ENDPOINT", "https://collector:4318"),
             ("OTEL_EXPORTER_OTLP_ENDPOINT", "collector:4318"),
@@ -96,7 +96,7 @@ struct TracingSettingsTests {
         #expect(off.collector == nil && off.ignored.isEmpty)
     }
 
-    @Test("for traces alone come first, and their URL is taken as it is")
+    @Test("that are specific to traces take precedence, and their URL is used unchanged")
     func tracesAlone() throws {
         var values = [
             "OTEL_EXPORTER_OTLP_ENDPOINT": "http://all:4318", "OTEL_EXPORTER_OTLP_HEADERS": "a=1, b = x%20y==",
@@ -112,7 +112,7 @@ struct TracingSettingsTests {
         #expect(try settings(values).collector?.path == "/v1/traces")
     }
 
-    @Test("sample as many traces as they say, and those that are sampled elsewhere")
+    @Test("sample the configured fraction of traces, and all traces that the parent samples")
     func sampling() {
         let tenth = TraceSampler(ratio: 0.1, followsParent: true)
         let sampled = (0..<10_000).filter { _ in tenth.samples(.random(in: 1 ... .max), below: nil) }
@@ -124,7 +124,7 @@ struct TracingSettingsTests {
     }
 }
 
-@Suite("Answers of a collector")
+@Suite("Responses of a collector")
 struct CollectorResponseTests {
     /// `partial_success` with 300 rejected spans and a message, as protobuf writes it.
     private let partial: [UInt8] = [0x0a, 0x09, 0x08, 0xac, 0x02, 0x12, 0x04] + Array("full".utf8)
@@ -142,7 +142,7 @@ struct CollectorResponseTests {
         }
     }
 
-    @Test("say when to come again, or not at all")
+    @Test("tell whether and when to retry")
     func failures() {
         for status in [429, 502, 503, 504] {
             #expect(Collector.result(status, [:], []) == .unavailable("HTTP status \(status)", pause: nil))

@@ -23,7 +23,7 @@ extension TypedRoute {
     }
 }
 
-@Suite("Commands and queries on their way to a handler")
+@Suite("Validation of commands and queries")
 struct ValidationTests {
     private let routes = RouteTable.routes
     private let passenger = #""passengerName": "Ana", "passengerAge": 34, "email": "a@b", "destination": "Cali""#
@@ -32,7 +32,7 @@ struct ValidationTests {
         #"{"messageId": "1", "requestId": "theirs", "messageType": ["urn:message:Shop:X"], "message": \#(message)}"#
     }
 
-    @Test("the message in an envelope counts, not the envelope's requestId")
+    @Test("the message inside an envelope is used, and the envelope's requestId is ignored")
     func envelope() throws {
         let request = try routes.bookingRequest.received(
             massTransit(#"{"requestId": "ours", \#(passenger), "hasPet": true, "seat": "9A"}"#))
@@ -44,7 +44,7 @@ struct ValidationTests {
         #expect(routes.bookingCancel.refusal(Array(massTransit("{}").utf8))?.deadLetterReason == "no_request_id")
     }
 
-    @Test("an envelope does not pass as a message that needs no field")
+    @Test("an envelope is not mistaken for a message without required fields")
     func optionalFields() throws {
         let report = try routes.queryReport.received(#"{"pattern": "p", "data": {"destination": "Cali"}, "id": "1"}"#)
         #expect(report.message.destination == "Cali" && report.ignored.isEmpty)
@@ -52,7 +52,7 @@ struct ValidationTests {
         #expect(discard.message.selection.queue == "q" && discard.ignored.isEmpty)
     }
 
-    @Test("a command with its own fields is no envelope")
+    @Test("a command with its own fields is not treated as an envelope")
     func noEnvelope() throws {
         let cancel = try routes.bookingCancel.received(
             #"{"request_id": "outer", "pattern": "p", "data": {"request_id": "inner"}}"#)
@@ -74,7 +74,7 @@ struct ValidationTests {
         #expect(try RouteTable.route(of: .replay).received(dryRun).ignored.isEmpty)
     }
 
-    @Test("a command's ok and a query's answer name them, and a refusal doesn't")
+    @Test("successful replies to commands and queries list the ignored fields, and refusals do not")
     func replies() async throws {
         let handlers = [
             Handler(\.bookingCancel) { received in

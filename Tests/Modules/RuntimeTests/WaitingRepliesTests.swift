@@ -25,7 +25,7 @@ struct WaitingRepliesTests {
         return sent
     }
 
-    @Test("leave oldest first, and an overflow costs only the address with the largest backlog")
+    @Test("are sent oldest first, and an overflow drops replies only from the largest backlog")
     mutating func overflow() {
         let limit = WaitingReplies.limits.replies
         for number in 0..<limit { add(number) }
@@ -36,7 +36,7 @@ struct WaitingRepliesTests {
         #expect(waiting.lastProgress == nil)
     }
 
-    @Test("have room again when large ones have left, and one sender at a time")
+    @Test("have room again once large replies are sent, and have one sending task per address")
     mutating func bytes() {
         let half = WaitingReplies.limits.bytes / 2
         var added = [add(0, bytes: half), add(1, bytes: half), add(2)]
@@ -47,7 +47,7 @@ struct WaitingRepliesTests {
     }
 
     @Test("hold up the queries only while their recipient makes progress")
-    mutating func crowding() throws {
+    mutating func backpressure() throws {
         for number in 0..<300 { add(number) }
         let start = try #require(waiting.lastProgress)
         #expect(waiting.isBacklogged(at: start) && !waiting.isBacklogged(at: start + .seconds(1)))

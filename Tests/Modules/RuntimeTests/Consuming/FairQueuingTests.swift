@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloRuntime
 
-@Suite("Turns of publishers' queries") struct FairQueuingTests {
+@Suite("Fair queuing of publishers' queries") struct FairQueuingTests {
     /// Queries whose correlation ids are the publisher's name and a number.
     private func queries(
         of name: String, _ numbers: ClosedRange<Int>, key: String = "query.flights", login: String? = nil, size: Int = 2
@@ -34,7 +34,7 @@ import Testing
         #expect(await take(9, from: buffer) == "b2 c2 a5 b3 a6 a7")
     }
 
-    @Test("a login or a name in the key has one turn, whatever `app_id` claims")
+    @Test("a login or a name in the routing key counts as one publisher, regardless of `app_id`")
     func identity() async {
         let buffer = DeliveryBuffer(usesFairQueuing: true)
         for name in ["a", "b"] { buffer.put(queries(of: name, 1...1, login: "crawler")) }
@@ -55,7 +55,7 @@ import Testing
         #expect(!usesFairQueuing(QueueName.questions, 1))
     }
 
-    @Test("reading ahead ends at the limit of queries, and at that of bytes", arguments: [(2, 3_000), (65_536, 32)])
+    @Test("reading ahead stops at the count limit and at the size limit", arguments: [(2, 3_000), (65_536, 32)])
     func limits(size: Int, fitting: Int) async {
         let buffer = DeliveryBuffer(usesFairQueuing: true)
         buffer.put(queries(of: "a", 1...fitting - 1, size: size))

@@ -44,7 +44,7 @@ import Testing
         #expect(cluster.stored == [1, 2, 3, 4, 5, 6])
     }
 
-    @Test("a released lease is taken over within 2 s beside a lost node")
+    @Test("a released lease is taken over within 2 s although a node is lost")
     func handover() {
         cluster.run(seconds: 1)
         cluster.disconnectConsumer(losingNode: true)

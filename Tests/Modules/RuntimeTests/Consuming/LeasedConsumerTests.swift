@@ -35,7 +35,7 @@ import Testing
         #expect(!isCollecting)
     }
 
-    @Test("after two zeros, collects until a new message arrives or 2 s have passed", arguments: [true, false])
+    @Test("after counts of (0, 0), collects until a new message arrives or 2 s have passed", arguments: [true, false])
     func unknownBacklog(timesOut: Bool) {
         consumer.takeOver((0, 0))
         consumer.now += .seconds(10)
@@ -47,7 +47,7 @@ import Testing
         #expect(!isCollecting)
     }
 
-    @Test("forgets lost consumers when the leader stops counting them, and takes no new consumer for lost")
+    @Test("forgets lost consumers that the leader stops counting, and never counts a new consumer as lost")
     func lostConsumers() {
         consumer.takeOver((0, 1))
         for (consumers, lost) in [(0, 1), (2, 1), (3, 1), (1, 0), (2, 0)] {
