@@ -157,7 +157,8 @@ struct Import: AsyncParsableCommand {
     private func showProgress(_ state: ImportState) async {
         var progress = ImportProgress()
         // With --json, progress is shown only if standard error is a terminal and standard output is not.
-        while !broker.json || progress.isLive && !Output.standard.isTerminal {
+        let isShownWithJSON = progress.isLive && !Output.standard.isTerminal
+        while !broker.json || isShownWithJSON {
             guard (try? await Task.sleep(for: .milliseconds(progress.isLive ? 100 : 1_000))) != nil else { break }
             progress.show(await state.tally, fractionRead: await state.fractionRead, isWaiting: isWaiting)
         }

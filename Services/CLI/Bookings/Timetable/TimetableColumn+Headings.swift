@@ -72,7 +72,8 @@ extension TimetableColumn {
         let unit = Currency.unit(in: heading)?.folded
         let subjects = heading.words.filter { $0 != unit }.flatMap { word -> [Subject] in
             if let subject = byStem[word.hasSuffix("s") ? String(word.dropLast()) : word] { return [subject] }
-            if ColumnUnit.isUnit(word) || hasZone && Int(word) != nil { return [] }
+            let isZoneOffset = hasZone && Int(word) != nil
+            if ColumnUnit.isUnit(word) || isZoneOffset { return [] }
             return Term.terms(of: word).map(Subject.term)
         }
         return Set(subjects).subtracting([.term(.filler)])

@@ -93,7 +93,8 @@ struct TimetableFile {
     /// A value without a heading often means that a separator has shifted the cells.
     private static func strayValue(in row: TableRow, _ header: TableHeader) -> TimetableRemark? {
         let index = row.cells.indices.first { index in
-            (index >= header.names.count || header.names[index].isEmpty) && !row.cells[index].cleaned.isEmpty
+            let lacksHeading = index >= header.names.count || header.names[index].isEmpty
+            return lacksHeading && !row.cells[index].cleaned.isEmpty
         }
         guard let index else { return nil }
         let text = "is in column \(index + 1), which has no heading"

@@ -59,12 +59,10 @@ struct TimetablePlan {
 
     /// Whether the plan would apply a change about which there is a warning.
     var hasChangesWithWarnings: Bool {
-
         entries.contains { entry in
             let hasWarnings = !entry.remarks.isEmpty || !fileWarnings.isEmpty
             return entry.isChange && hasWarnings
         }
-
     }
 
     /// The price of a seat without a pet or promotion.

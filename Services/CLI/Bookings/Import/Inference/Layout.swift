@@ -12,6 +12,7 @@ struct Layout: Sendable {
 
         var index: Int { heading.column }
         var isUnassigned: Bool { role == nil && !isRedundant }
+        var hasContent: Bool { profile.filled > 0 || !heading.text.isEmpty }
     }
 
     let table: TableProfile

@@ -44,7 +44,7 @@ extension Layout {
             guard let role = column.role, role != .ignored, column.heading.text != role.name else { return nil }
             return "\(column.heading.shown) is \(role.name)"
         }
-        let unused = columns.filter { $0.role == nil && ($0.profile.filled > 0 || !$0.heading.text.isEmpty) }
+        let unused = columns.filter { $0.role == nil && $0.hasContent }
         if !unused.isEmpty { notes.append("ignored: " + unused.map(\.heading.shown).joined(separator: ", ")) }
         if !has(.requestID), let number = unused.first(where: { $0.heading.isBookingNumber && $0.profile.filled > 0 }) {
             let option = setting(number, .field(.requestID)).shellArguments

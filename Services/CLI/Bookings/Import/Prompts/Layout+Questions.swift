@@ -24,7 +24,7 @@ extension Layout {
     private func question(missing fields: [ImportField]) -> Question {
         let field = fields[0]
         let role = ColumnRole.field(field)
-        let unused = columns.filter { $0.role == nil && ($0.profile.filled > 0 || !$0.heading.text.isEmpty) }
+        let unused = columns.filter { $0.role == nil && $0.hasContent }
         var choices = unused.map { column in
             var choice = Choice("it is \(column.heading.shown) (\(column.profile.examples(2)))", setting(column, role))
             choice.isLikely = isLikely(column, field)
@@ -66,7 +66,7 @@ extension Layout {
         if let evidence = evidence(about: column, flights: flights) {
             return Question("\(name) is not used, but \(evidence.reason)", choices(for: column, evidence.roles))
         }
-        guard rules.options.strict, column.role == nil, column.profile.filled > 0 || !column.heading.text.isEmpty
+        guard rules.options.strict, column.role == nil, column.hasContent
         else { return nil }
         return Question("\(name) is not used, which --strict does not allow", choices(for: column, []))
     }

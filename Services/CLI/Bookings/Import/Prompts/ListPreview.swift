@@ -11,7 +11,7 @@ enum ListPreview {
             output.line()
             output.line(output.styled(name.printable + sheet, .bold))
             var table = Table([.number("#"), .text("Column"), .text("Read as"), .text("Values")])
-            for column in layout.columns where column.profile.filled > 0 || !column.heading.text.isEmpty {
+            for column in layout.columns where column.hasContent {
                 let role = column.role.flatMap { $0 == .ignored ? nil : $0.name }
                 table.add([
                     Table.Cell(String(column.index + 1), .dim), Table.Cell(column.heading.text.cut(to: 26)),
