@@ -19,6 +19,7 @@ extension ServiceContext {
         let accepted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
         guard accepted.count < batch.count else { return try await subscription.handle(batch) }
         var remaining = accepted.isEmpty ? [] : try await subscription.handle(accepted)[...]
+        // Merge the handler's dispositions with the refusals, in the order of the batch.
         return refusals.map { $0 ?? remaining.popFirst() ?? .unhandled }
     }
 }

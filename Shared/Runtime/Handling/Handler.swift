@@ -74,6 +74,7 @@ package struct Handler: Sendable {
                 IgnoredFields.count(valid[index].ignored, in: typed.route.key)
                 dispositions[index] = dispositions[index].ignoring(valid[index].ignored, in: typed.route.kind)
             }
+            // Merge the handler's dispositions with the refusals, in the order of the batch.
             return refusals.map { $0 ?? dispositions.popFirst() ?? .unhandled }
         }
     }

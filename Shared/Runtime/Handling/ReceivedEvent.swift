@@ -57,6 +57,7 @@ extension Subscription {
             let dispositions = events.isEmpty ? [] : try await handle(events)
             if events.count == batch.count { return dispositions }
             var remaining = dispositions[...]
+            // Merge the handler's dispositions with the decoding failures, in the order of the batch.
             return failures.map { $0 ?? remaining.popFirst() ?? .unhandled }
         }
     }

@@ -36,6 +36,7 @@ extension TypedRoute {
             guard let contents = Unpacking.command(in: body) else { throw error }
             return try decodeBody(contents)
         }
+        // A body that decodes with ignored fields may still be an envelope around the real message.
         guard !plain.ignored.isEmpty, mayBeAnEnvelope, let contents = Unpacking.command(in: body) else { return plain }
         return try decodeBody(contents)
     }

@@ -56,6 +56,7 @@ final class HangingListeners: Sendable {
     /// The messages to publish instead of an event whose kind hangs; `nil` for other events. The method also queues the
     /// event's copy.
     func fallback(of event: Publication, _ service: ServiceContext) -> [Publication]? {
+        // `nil` if the kind does not hang. Otherwise, whether a task must be started to send the copies.
         let needsSender: Bool? = state.withLock { state in
             guard state.hanging.contains(event.kind) else { return nil }
             if state.copies.count < Self.maxCopies { state.copies.append(event) }

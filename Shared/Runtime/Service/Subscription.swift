@@ -76,6 +76,7 @@ package struct Subscription: Sendable {
         self.begin = begin
         self.handle = handle
         let eventsAhead = batchLimit == 1 ? workers : 2 * workers * batchLimit
+        // The prefetch counts AMQP messages, and one bundle holds many events.
         let defaultPrefetch = Topology.isBundled(queue) ? max(workers, eventsAhead / Bundle.mostParts) : eventsAhead
         let maxPrefetch = UInt16(prefetch ?? defaultPrefetch)
         minPrefetch =
