@@ -11,7 +11,7 @@ struct ProxyTests {
     private enum Echo: Equatable { case whole, nothing, closed, reset }
 
     private let server = Server()
-    /// In milliseconds.
+    /// The time limit in milliseconds after which a test counts as hung.
     private let hang = Int32(hangSeconds * 1_000)
 
     private func withProxy(_ body: (Proxy) async throws -> Void) async throws {

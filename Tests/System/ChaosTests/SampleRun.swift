@@ -6,10 +6,11 @@ import Foundation
 
 @testable import caramelo_chaos
 
-/// A correct run of a few commands, written by hand. Tests add errors to it.
+/// A correct synthetic run of a few commands, to which tests add errors.
 ///
-/// The flight F to Isla has one seat. Request a, for a child, gets it; b is rejected because the flight is full; c has
-/// no flight; d, for a child, is booked and cancelled; e is invalid; u was never confirmed. One message is unreadable.
+/// Flight F to Isla has one seat. Request a, for a child, gets that seat; b is rejected because the flight is full; c
+/// has no flight; d, for a child, is booked and cancelled; e is invalid; u was never confirmed by the broker. One
+/// message is unreadable.
 struct SampleRun {
     var history = History()
     var observed = Observations()
@@ -180,7 +181,7 @@ struct SampleRun {
         observed.bookings[id]?.outcome = outcome
     }
 
-    /// Changes a figure in every report.
+    /// Applies a change to every observed report.
     mutating func changeReports(_ change: (inout ReportStatistics) -> Void) {
         for filter in observed.reports.keys {
             if var statistics = observed.reports[filter] {

@@ -6,7 +6,8 @@ import Testing
 
 @Suite("Chaos: the departure in confirmations")
 struct SeenDepartureTests {
-    /// Counts the faults in confirmations of one booking on a flight, each with a departure in so many seconds or none.
+    /// Counts the violations in several confirmations of one booking on a flight.
+    /// - Parameter departures: the departure in each confirmation, in seconds after the booking; nil to omit it.
     private func violations(_ departures: [Int?]) -> Int {
         var run = SampleRun()
         run.published = []

@@ -139,7 +139,7 @@ struct CancellationTests {
             let commands: [(Command, Reply?)] = [(.request(one), first), (.request(two), second)]
             #expect(oracle.check(commands, ["a": Sample.confirmed(one)]).isEmpty == isCorrect)
         }
-        // Another deadline does not make other contents.
+        // A request that differs only in its deadline is still a duplicate.
         let three = Sample.request("a", ["expires_at": .text("2098-01-01T00:00:00Z")])
         let replies: [(Reply?, Reply?, Bool)] = [
             (.pending, .refused("request_id_reused"), false), (.refused("request_id_reused"), .pending, false),

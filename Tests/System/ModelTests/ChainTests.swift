@@ -5,7 +5,7 @@ import Testing
 struct ChainTests {
     private let request = Sample.request("a")
 
-    /// A request and commands behind it, each with an id of its own.
+    /// A chain of a request and the given commands, each with its own message id.
     private func chain(_ commands: [Command], isNamed: Bool = true, replies: [Reply]? = nil) -> SentChain {
         let links = ([.request(request)] + commands).enumerated().map { index, command in
             Chain.Link(command, messageID: "m\(index)", wantsReply: index > 0 && replies != nil)
@@ -19,7 +19,7 @@ struct ChainTests {
         Details(name: name, email: email)
     }
 
-    /// Judges a chain whose booking was announced with some changes, and is as the last of them says.
+    /// Checks a chain, given its booking's `booking.changed` events. The last event has the booking's final state.
     private func check(
         _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false
     ) -> (kinds: [Difference.Kind], oracle: Oracle) {

@@ -42,7 +42,7 @@ enum Sample {
 }
 
 extension Oracle {
-    /// Judges commands that were in flight together, with their answers and outcomes.
+    /// Checks commands that were in flight together, with their replies and outcomes.
     /// - Parameter isRace: cancellations may have been published before their requests.
     mutating func check(
         _ commands: [(Command, Reply?)], _ outcomes: [String: Outcome] = [:], isRace: Bool = false
@@ -59,7 +59,7 @@ extension Oracle {
         return check(Phase(begins: 1_700_000_000_000, ends: 1_700_000_001_000, issued, outcomes: outcomes))
     }
 
-    /// Makes an oracle that has judged some phases; nil if one of them has a difference.
+    /// Creates an oracle that has checked the given phases; nil if any phase has a difference.
     static func after(_ phases: [([(Command, Reply?)], [String: Outcome])]) -> Oracle? {
         var oracle = Oracle()
         for (commands, outcomes) in phases where !oracle.check(commands, outcomes).isEmpty { return nil }

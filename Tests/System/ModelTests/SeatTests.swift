@@ -9,7 +9,8 @@ struct SeatTests {
         return oracle
     }
 
-    /// Makes simultaneous requests for a flight. The first are confirmed, the others rejected because it is full.
+    /// Creates simultaneous requests for a flight. The first `confirmed` requests are confirmed, and the rest are
+    /// rejected as `flight_full`.
     private func rush(_ wanting: Int, confirmed: Int) -> (commands: [(Command, Reply?)], outcomes: [String: Outcome]) {
         let requests = (0..<wanting).map { index in
             Sample.request("r\(index)", ["flight_id": .text("F"), "email": .text("p\(index)@example.com")])

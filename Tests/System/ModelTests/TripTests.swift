@@ -24,7 +24,7 @@ struct TripTests {
         .exchange(ids.map { Sample.request($0 + "n", ["flight_id": .text(flight), "replaces": .text($0)]) })
     }
 
-    /// Judges a trip whose bookings are stored as a view says.
+    /// Checks a trip whose stored bookings match the given view.
     private func check(_ trip: Trip, stored: TripView) -> (kinds: [Difference.Kind], oracle: Oracle) {
         var phase = Phase()
         phase.trips = [trip]

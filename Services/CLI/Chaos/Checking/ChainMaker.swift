@@ -1,12 +1,13 @@
 import CarameloModel
 import CarameloRandom
 
-/// Makes random chains: commands about one booking, flight or fare that are sent without waiting for answers.
+/// Generates random chains: commands about one booking, flight or fare that are sent without waiting for replies.
 package struct ChainMaker: Sendable {
-    /// What the system under test can take.
+    /// The kinds of chains that may be sent to the system under test.
     package enum Scope: Sendable {
         case everything
-        /// Every command has an id and a `reply_to`, so none becomes a dead letter. No destination is made.
+        /// Every command has a message id and a `reply_to`, so no command becomes a dead letter. No destinations are
+        /// created.
         case repliesOnly
     }
 
@@ -17,12 +18,12 @@ package struct ChainMaker: Sendable {
     private var serial = 0
     private var fares = 0
 
-    /// All destinations must fit into one answer.
+    /// The maximum number of destinations to create, because all destinations must fit into one reply.
     private static let maxFares = 60
 
     /// - Parameters:
     ///   - prefix: the prefix of all ids, flights and destinations.
-    ///   - destination: where all bookings and flights go. Its fare must not change.
+    ///   - destination: the destination of all bookings and flights. Its fare must not change.
     package init(seed: UInt64, prefix: String, destination: String, scope: Scope = .everything) {
         random = SeededGenerator(seed: ~seed)
         self.prefix = prefix
@@ -41,7 +42,7 @@ package struct ChainMaker: Sendable {
         }
     }
 
-    /// - Parameter email: the address of the request, if the chain has one. It is in lower case.
+    /// - Parameter email: the lower-case e-mail address for the chain's request, if the chain has a request.
     package mutating func next(email: String) -> Chain {
         serial += 1
         switch random.number(0...99) {
@@ -53,7 +54,7 @@ package struct ChainMaker: Sendable {
 
     // MARK: Bookings
 
-    /// Makes a request, changes and comments, and often a cancellation among them or after them.
+    /// Generates a request followed by changes and comments, often with a cancellation among them or at the end.
     private mutating func booking(email: String) -> Chain {
         let id = "\(prefix)-k\(serial)"
         let flight = random.happens(80) ? roomyFlights[0] : nil
@@ -71,16 +72,17 @@ package struct ChainMaker: Sendable {
             commands.insert(.cancel(id), at: random.happens(70) ? count : random.number(0...count))
         }
         var links = links([.request(request)] + commands)
-        // Its answer would be its outcome, which is compared anyway.
+        // The request's reply would only repeat its outcome, which is checked anyway.
         links[0].wantsReply = false
-        // The same message once more, which must not undo the later ones.
+        // Repeats the first change at the end. The duplicate must not undo the later changes.
         if count > 0, case .change = links[1].command, links[1].wantsReply, random.happens(30) {
             links.append(links[1])
         }
         return Chain(id, links, isNamed: random.happens(60))
     }
 
-    /// Picks one or two fields from so few values that a booking often returns to an earlier one.
+    /// Picks one or two fields to change. There are few possible values, so a booking often returns to an earlier
+    /// value.
     private mutating func details(email: String) -> Details {
         var details = Details()
         for _ in 0..<(random.happens(25) ? 2 : 1) {
@@ -94,7 +96,7 @@ package struct ChainMaker: Sendable {
         return details
     }
 
-    /// Most revisions grow. Some are late, and some are missing.
+    /// Most revisions increase along the chain, but some are outdated and some are missing.
     private mutating func revision(at index: Int) -> Int? {
         if random.happens(10) { return nil }
         return random.happens(70) ? index + 1 : random.number(0...index)
@@ -121,7 +123,7 @@ package struct ChainMaker: Sendable {
         return Chain(name, links(commands))
     }
 
-    /// Picks some of three versions, never the same twice in a row.
+    /// Picks a sequence of two to five values from 1 to 3, never the same value twice in a row.
     private mutating func versions() -> [(version: Int, revision: Int?)] {
         let hasRevisions = random.happens(30)
         var version = 0
@@ -131,7 +133,8 @@ package struct ChainMaker: Sendable {
         }
     }
 
-    /// Commands without an id always have a `reply_to`: their dead letters couldn't be counted after a redelivery.
+    /// Commands without a message id always have a `reply_to`, because their dead letters could not be counted after a
+    /// redelivery.
     private mutating func links(_ commands: [Command]) -> [Chain.Link] {
         let hasIDs = scope != .everything || random.happens(75)
         let wantsReplies = scope != .everything || !hasIDs || random.happens(50)

@@ -5,13 +5,13 @@ import CarameloLocking
 import CarameloModel
 import Foundation
 
-/// Publishes chains on one channel, and collects their confirms and answers.
+/// Publishes chains on one channel, and collects their confirms and replies.
 ///
-/// `BookingClient` can't do that: it gives every message an id, keeps no order between calls that wait for answers, and
-/// doesn't tell what it has published again.
+/// `BookingClient` is unsuitable for chains: it gives every message an id, keeps no order between calls that wait for
+/// replies, and does not report which messages it has published again.
 ///
-/// After a lost connection, a nack or a return it opens another channel. There it publishes each chain again from its
-/// first unconfirmed link on, as a publisher must that wants its order kept.
+/// After a lost connection, a nack or a returned message, the sender opens a new channel. It then publishes each chain
+/// again from its first unconfirmed link, as any publisher must do to preserve the order.
 package final class ChainSender: Sendable {
     private let addresses: [AMQPAddress]
     private let translator: Translator
@@ -20,32 +20,32 @@ package final class ChainSender: Sendable {
 
     private static let replyTo = "amq.rabbitmq.reply-to"
 
-    /// The broker has not taken a message.
+    /// The broker has nacked or returned a message, or has cancelled the consumer of the replies.
     private struct NotAccepted: Error {}
 
-    /// A link, by the indices of its chain and of itself.
+    /// Identifies a link by the index of its chain and its index within that chain.
     private struct LinkPosition: Hashable {
         let chain: Int
         let link: Int
     }
 
-    /// What one channel has published.
+    /// The publishing state of one channel.
     private struct Progress {
-        /// The number of chains that it has dealt with.
+        /// The number of chains that this channel has published or skipped as confirmed.
         var chains = 0
         var lastTag: UInt64 = 0
         var unconfirmed: [UInt64: LinkPosition] = [:]
-        /// Confirmed links behind an unconfirmed one of their chain.
+        /// Links that were confirmed while an earlier link of their chain is still unconfirmed.
         var confirmedAhead: Set<LinkPosition> = []
-        /// The broker has an alarm, and reads nothing.
+        /// Whether the broker has stopped reading from the connection because of an alarm.
         var isBlocked = false
     }
 
-    /// Starts to connect.
+    /// Starts connecting in the background.
     package init(_ addresses: [AMQPAddress], _ translator: Translator) {
         self.addresses = addresses
         self.translator = translator
-        // Reading the connection blocks, which a task must not do.
+        // Reading from the connection blocks, so it needs a thread instead of a task.
         Thread.detachNewThread { self.run() }
     }
 
@@ -66,7 +66,7 @@ package final class ChainSender: Sendable {
     /// All chains so far, in the order of ``send(_:)``.
     package var sent: [SentChain] { chains.withLock { $0 } }
 
-    /// The broker has confirmed every link.
+    /// Whether the broker has confirmed every link.
     package var isConfirmed: Bool { chains.withLock { $0.allSatisfy { $0.confirmed == $0.chain.links.count } } }
 
     package func stop() { isStopped.withLock { $0 = true } }

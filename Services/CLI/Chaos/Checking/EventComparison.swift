@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloModel
 
-/// Compares the events that were published with those that the oracle expects.
+/// Compares the published events with the events that the oracle expects.
 package struct EventComparison {
     private let oracle: Oracle
     private let seen: SeenEvents
@@ -9,7 +9,7 @@ package struct EventComparison {
     private let mayBeMissing: Set<String>
     package private(set) var differences: [Difference]
 
-    /// All events about a booking.
+    /// The names of all events about a booking.
     package static let allEvents: Set = [
         "booking.confirmed", "booking.rejected", "booking.cancelled", "booking.accepted", "booking.priced",
         "candy.accounted", "loyalty.awarded", "customer.registered", "booking.changed",
@@ -95,7 +95,8 @@ package struct EventComparison {
         }
     }
 
-    /// Of a record only the candies are published. If it is cancelled first, there may be none.
+    /// A record causes no events except `candy.accounted`. Even that event may be missing if the record was cancelled
+    /// before its candies were counted.
     private mutating func checkRecord(_ id: String, _ booking: Oracle.Booking) {
         let seenNames = Set((seen.byRequest[id] ?? [:]).keys)
         let others = seenNames.subtracting(["candy.accounted"])
@@ -111,7 +112,7 @@ package struct EventComparison {
         if let candies { compare("candy.accounted", id, ["count": candies.count, "cost": candies.cost]) }
     }
 
-    /// Compares numbers in an event, if it was seen.
+    /// Compares the integer fields of an event with the expected values, if the event was received.
     private mutating func compare(_ name: String, _ id: String, _ fields: [String: Int]) {
         guard let event = seen.event(name, of: id) else { return }
         for (field, value) in fields where event.integer(field) != Int64(value) {

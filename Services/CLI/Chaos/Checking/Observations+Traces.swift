@@ -1,7 +1,7 @@
 import CarameloModel
 
 extension Observations {
-    /// Collects what was observed of some bookings, flights and destinations.
+    /// Collects the observed final states of the given bookings, flights and destinations.
     /// - Parameter seen: the events; nil if `booking.changed` isn't published.
     package func traces(of subjects: some Sequence<String>, _ seen: SeenEvents?) -> [String: Trace] {
         var traces: [String: Trace] = [:]
@@ -27,7 +27,7 @@ extension [SentChain] {
     /// The request ids of the chains about bookings.
     package var requestIDs: [String] { compactMap(\.chain.request?.id) }
 
-    /// The flights that chains set.
+    /// The ids of the flights that the chains schedule.
     package var flights: [String] {
         compactMap { if case .schedule(let change)? = $0.chain.links.first?.command { change.flight } else { nil } }
     }

@@ -1,20 +1,21 @@
 import CarameloModel
 import Foundation
 
-/// What the system answers and stores after a run.
+/// The state of the system after a run, as its queries and its database show it.
 package struct Observations: Sendable {
     /// A stored request.
     package struct Booking: Sendable, Equatable {
-        /// The booking as it is now; nil while it is pending.
+        /// The booking's current outcome; nil while the booking is pending.
         package var outcome: Outcome?
-        /// The id of the event that published the outcome, if it was asked for.
+        /// The id of the event that published the outcome; nil unless the booking was read with `query.booking`.
         package var eventID: String?
 
-        /// The flight that it has now.
+        /// The booking's current flight.
         package var flight: String?
-        /// The departure of that flight in milliseconds since 1970, if it was asked for.
+        /// The flight's departure time in milliseconds since 1970; nil unless the booking was read with
+        /// `query.booking`.
         package var departs: Int?
-        /// What the passenger has written.
+        /// The passenger's comment.
         package var comment: String?
 
         package init(outcome: Outcome?, eventID: String? = nil, flight: String? = nil, comment: String? = nil) {
@@ -28,7 +29,7 @@ package struct Observations: Sendable {
             Details(name: outcome?.echo["passenger_name"]?.text, email: outcome?.echo["email"]?.text, flight: flight)
         }
 
-        /// The outcomes that led to the stored one.
+        /// The outcomes that led to the stored outcome. A cancellation implies an earlier confirmation.
         package var outcomes: Outcomes {
             guard var decided = outcome else { return Outcomes() }
             guard decided.status == .cancelled else { return Outcomes(decided: decided) }
@@ -74,7 +75,7 @@ package struct Observations: Sendable {
 
     package struct Customer: Sendable, Equatable {
         package var points: Int
-        /// The bookings that are confirmed and not cancelled.
+        /// The number of bookings that are confirmed and not cancelled.
         package var bookings: Int
 
         package init(points: Int, bookings: Int) {
@@ -85,7 +86,7 @@ package struct Observations: Sendable {
 
     package struct DeadLetter: Sendable, Equatable {
         package var body: [UInt8]
-        /// The queue and the reason.
+        /// The letter's queue, reason and detail, for the text of a finding.
         package var reason = ""
 
         package init(_ body: [UInt8]) { self.body = body }

@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloModel
 
-/// Asks the system what it knows, with the queries that any upstream system can send.
+/// Reads the state of the system with the queries that any upstream system can send.
 package struct Observer: Sendable {
     private let client: BookingClient
     let translator: Translator
@@ -16,7 +16,7 @@ package struct Observer: Sendable {
         try await queryEach(filters) { translator.statistics(try await report($0)) }
     }
 
-    /// Asks for a report as the contract defines it.
+    /// Queries a report, and returns it as the contract's type.
     package func report(_ filter: Observations.Filter = .init()) async throws -> Report {
         let query = ReportQuery(
             destination: filter.destination, from: filter.days.flatMap { Day($0.lowerBound) },
@@ -25,7 +25,7 @@ package struct Observer: Sendable {
         return try JSON.decode(Report.self, from: body)
     }
 
-    /// Asks for bookings by request id, and leaves out those that aren't stored.
+    /// Queries bookings by request id. Bookings that are not stored are omitted.
     package func bookings(_ ids: some Sequence<String>) async throws -> [String: Observations.Booking] {
         try await queryEach(ids) { id in
             switch try await ask("query.booking", BookingQuery(requestID: id), BookingStatus.self) {
@@ -43,7 +43,7 @@ package struct Observer: Sendable {
         return booking
     }
 
-    /// Asks for the comments about a destination, by request id.
+    /// Queries the comments about a destination, and returns them by request id.
     package func comments(on destination: String) async throws -> [String: String] {
         var comments: [String: String] = [:]
         var query = CommentsQuery()
@@ -57,7 +57,7 @@ package struct Observer: Sendable {
         return comments
     }
 
-    /// Asks for flights by id, and leaves out unknown ones.
+    /// Queries flights by id. Unknown flights are omitted.
     package func flights(_ ids: some Sequence<String>) async throws -> [String: Observations.Flight] {
         try await queryEach(ids) { id in
             guard case .answered(let reply) = try await ask("query.flight", FlightQuery(flightID: id), Flight.self)
@@ -69,10 +69,10 @@ package struct Observer: Sendable {
         }
     }
 
-    /// Asks for customers by address, and leaves out unknown ones.
+    /// Queries customers by e-mail address. Unknown customers are omitted.
     package func customers(_ addresses: some Sequence<String>) async throws -> [String: Observations.Customer] {
         try await queryEach(addresses) { email in
-            // In upper case, because the case must not matter.
+            // The address is sent in upper case, to check that the case does not matter.
             let query = CustomerQuery(email: email.uppercased())
             guard case .answered(let reply) = try await ask("query.customer", query, CustomerAnswer.self) else {
                 return nil
@@ -95,7 +95,7 @@ package struct Observer: Sendable {
         try await client.ask(key, query, as: type, timeout: .seconds(30))
     }
 
-    /// Asks about each key, 32 at a time.
+    /// Sends a query for each key, with at most 32 queries in flight.
     private func queryEach<Key: Hashable & Sendable, Found: Sendable>(
         _ keys: some Sequence<Key>, _ ask: @escaping @Sendable (Key) async throws -> Found?
     ) async throws -> [Key: Found] {
@@ -110,13 +110,13 @@ package struct Observer: Sendable {
         }
     }
 
-    /// Cancels the bookings of some requests, and tries for a minute.
+    /// Cancels the bookings of the given requests, and retries for about a minute.
     /// - Parameter client: publishes the cancellations.
     /// - Returns: the request ids that may still be booked.
     package func cancel(_ ids: Set<String>, by client: BookingClient) async -> Set<String> {
         var remaining = ids
         for _ in 0..<30 where !remaining.isEmpty {
-            // Requests that aren't stored yet must wait, because a cancellation of nothing becomes a dead letter.
+            // Only stored requests are cancelled, because the cancellation of an unknown request becomes a dead letter.
             if let known = try? await bookings(remaining) {
                 remaining = remaining.filter { id in known[id]?.outcome.map { $0.status == .confirmed } ?? true }
                 let messages = remaining.filter { known[$0] != nil }.map {

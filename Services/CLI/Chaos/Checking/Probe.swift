@@ -5,9 +5,10 @@ import CarameloLocking
 import CarameloModel
 import Foundation
 
-/// Collects the events that the system publishes. Its queues are durable and it reconnects by itself, so it misses none
-/// while the broker is down.
+/// Collects the events that the system publishes. The probe has durable queues and reconnects automatically, so it
+/// misses no events when the broker restarts.
 package final class Probe: Sendable {
+    /// An exchange and a binding key to listen to.
     package struct Source: Sendable {
         let exchange: String
         let key: String
@@ -45,7 +46,7 @@ package final class Probe: Sendable {
         self.sources = sources
         self.onOutcome = onOutcome
         self.seenEvents = Locked(seenEvents)
-        // Reading the connection blocks, which a task must not do.
+        // Reading from the connection blocks, so it needs a thread instead of a task.
         Thread.detachNewThread { self.listen() }
         try await eventually("the probe is listening") { state.withLock { $0 } != nil }
         try state.withLock { $0 }?.get()
@@ -53,12 +54,12 @@ package final class Probe: Sendable {
 
     package var seen: SeenEvents { seenEvents.withLock { $0 } }
 
-    /// The outcomes of some requests so far.
+    /// The outcomes of the given requests that have been received so far.
     package func outcomes(of ids: Set<String>) -> [String: Outcomes] {
         seenEvents.withLock { seen in seen.outcomes.filter { ids.contains($0.key) } }
     }
 
-    /// The number of distinct events of a name so far.
+    /// The number of distinct events with this name that have been received so far.
     package func count(of name: String) -> Int { seenEvents.withLock { $0.counts[name, default: 0] } }
 
     package func isDecided(_ id: String) -> Bool { seenEvents.withLock { $0.outcomes[id]?.decided != nil } }

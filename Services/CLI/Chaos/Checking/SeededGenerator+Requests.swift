@@ -2,14 +2,14 @@ import CarameloModel
 import CarameloRandom
 import Foundation
 
-/// Random requests, valid and invalid.
+/// Generates random valid and invalid requests.
 extension SeededGenerator {
-    /// The seed in `CARAMELO_TEST_SEED`, else a new one.
+    /// The seed in `CARAMELO_TEST_SEED`, or a random seed if that variable is not set.
     package static var seed: UInt64 {
         ProcessInfo.processInfo.environment["CARAMELO_TEST_SEED"].flatMap { UInt64($0) } ?? .random(in: 0..<1_000_000)
     }
 
-    /// Makes a valid request, spelled in a random way.
+    /// Generates a valid request, with a random choice among equivalent spellings of its fields.
     package mutating func request(
         _ id: String, name: String, email: String, to destination: String, on flight: String?
     ) -> SentRequest {
@@ -23,8 +23,8 @@ extension SeededGenerator {
         return respelled(SentRequest(id: id, fields: fields))
     }
 
-    /// Makes a record of an earlier system.
-    /// - Parameter days: how long ago it was confirmed.
+    /// Generates a record of a booking that a previous system sold.
+    /// - Parameter days: the range for the booking's age in days.
     package mutating func record(
         _ id: String, email: String, to destination: String, days: ClosedRange<Int> = 0...900
     ) -> SentRecord {
@@ -33,16 +33,17 @@ extension SeededGenerator {
         let hasPet = request.fields["has_pet"] == .flag(true)
         let fare = Fare(base: number(0...60_000_000), tax: number(0...5_000_000), petTax: number(0...9_000_000))
         var amounts = fare.amounts(hasPet: hasPet, hasPromotion: false)
-        // Other systems had other discounts.
+        // A previous system may have granted any discount.
         amounts.discount = number(0...amounts.base)
         amounts.total -= amounts.discount
-        // From midnight on, so that the same seed gives the same times all day.
+        // Times are relative to midnight, so that a seed gives the same times throughout the day.
         let today = Int(Date().timeIntervalSince1970) / 86_400
         let time = Date(timeIntervalSince1970: Double(86_400 * (today - number(days)) - number(60...86_000)))
         return SentRecord(request, confirmedAt: time.formatted(.iso8601), amounts)
     }
 
-    /// Writes a request in another way that means the same. An invalid value may become a different invalid value.
+    /// Returns an equivalent request with differently spelled fields. An invalid value may become a different invalid
+    /// value.
     package mutating func respelled(_ request: SentRequest) -> SentRequest {
         var fields = request.fields
         if case .text(let email)? = fields["email"], happens(15) {
@@ -79,8 +80,8 @@ extension SeededGenerator {
         return request
     }
 
-    /// Makes a body that no service can read, or that has no usable request id.
-    /// - Parameter mark: makes the body unique; it has a space.
+    /// Generates a body that no service can read, or that has no usable request id.
+    /// - Parameter mark: a text that makes the body unique. It must contain a space.
     package mutating func unreadableBody(_ mark: String) -> [UInt8] {
         let texts = [
             "not json \(mark)", "[\"\(mark)\"]", "{\"mark\": \"\(mark)\"}", "{\"request_id\": \"\(mark)\"}",

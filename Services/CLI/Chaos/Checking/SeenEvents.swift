@@ -2,7 +2,7 @@ import CarameloAMQP
 import CarameloContract
 import CarameloModel
 
-/// The events that a probe received, each once, and the errors in their properties and repetitions.
+/// The deduplicated events that a probe has received, and the violations found in their properties and duplicates.
 package struct SeenEvents: Sendable {
     package struct SeenEvent: Sendable {
         package let body: [UInt8]
@@ -15,7 +15,7 @@ package struct SeenEvents: Sendable {
 
     private let translator: Translator
     private let isOurs: @Sendable (String) -> Bool
-    /// By event id.
+    /// The events by event id.
     package private(set) var events: [String: SeenEvent] = [:]
     /// The number of distinct events, by event name.
     private(set) var counts: [String: Int] = [:]
@@ -23,9 +23,9 @@ package struct SeenEvents: Sendable {
     package private(set) var outcomes: [String: Outcomes] = [:]
     /// The event ids of each request, by event name.
     package private(set) var byRequest: [String: [String: String]] = [:]
-    /// Each booking after each of its changes, by request id and `change`.
+    /// The details of each booking after each of its changes, by request id and by the event's field `change`.
     package private(set) var changes: [String: [Int: Details]] = [:]
-    /// The epochs in the ids of these changes, where they have one.
+    /// The epoch of each event in ``changes``, if its event id contains an epoch.
     private var epochsOfChanges: [String: [Int: Int]] = [:]
     /// The violations of the contract.
     package private(set) var differences: [Difference] = []
@@ -36,22 +36,24 @@ package struct SeenEvents: Sendable {
         self.isOurs = isOurs
     }
 
-    /// Whether a booking's changes are numbered 1, 2, … Only a new epoch may skip numbers.
+    /// Whether a booking's changes are numbered consecutively from 1. Numbers may be skipped only when the epoch
+    /// changes.
     func hasAllChanges(_ requestID: String) -> Bool {
         let numbers = [0] + changes[requestID, default: [:]].keys.sorted()
         let epochs = epochsOfChanges[requestID] ?? [:]
         return zip(numbers, numbers.dropFirst()).allSatisfy { $1 == $0 + 1 || epochs[$0] != epochs[$1] }
     }
 
-    /// How many events were published again with the same bytes.
+    /// The number of additional copies of events that were published.
     package var repeated: Int { events.values.reduce(0) { $0 + $1.copies - 1 } }
 
     package func event(_ name: String, of requestID: String) -> SeenEvent? {
         byRequest[requestID]?[name].flatMap { events[$0] }
     }
 
-    /// Adds a message.
-    /// - Parameter isRedelivered: the broker delivered it to the probe before, so it wasn't published again.
+    /// Adds a received message.
+    /// - Parameter isRedelivered: whether the broker has delivered the message to the probe before. A redelivery does
+    ///   not count as another publication.
     /// - Returns: the request id, if the message is a new outcome or cancellation.
     @discardableResult
     package mutating func add(_ message: AMQPMessage, isRedelivered: Bool = false) -> String? {

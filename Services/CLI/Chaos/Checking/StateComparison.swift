@@ -1,6 +1,6 @@
 import CarameloModel
 
-/// Compares what the system answers and stores with what the oracle expects.
+/// Compares the observed state of the system with the state that the oracle expects.
 package struct StateComparison {
     private let oracle: Oracle
     private let observed: Observations
@@ -105,7 +105,7 @@ package struct StateComparison {
         }
     }
 
-    /// Checks that the dead letters are exactly the expected ones, byte for byte.
+    /// Checks that the bodies of the dead letters are exactly the expected bodies, byte for byte.
     private mutating func compareDeadLetters() {
         func text(_ body: [UInt8]) -> String { String(decoding: body.prefix(160), as: UTF8.self) }
         var expected: [[UInt8]: Int] = [:]

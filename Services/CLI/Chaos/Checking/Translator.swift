@@ -4,9 +4,9 @@ import Foundation
 
 /// Translates the system's messages into the oracle's types.
 package struct Translator: Sendable {
-    /// `REPORT_TIME_ZONE`.
+    /// The installation's `REPORT_TIME_ZONE`.
     package let zone: TimeZone
-    /// `CURRENCY`.
+    /// The installation's `CURRENCY`.
     package let currency: String
 
     package init(zone: TimeZone, currency: String = Contract.currency) {
@@ -14,7 +14,8 @@ package struct Translator: Sendable {
         self.currency = currency
     }
 
-    /// A time zone in which the date differs from UTC's right now, so that wrong days are noticed.
+    /// A time zone whose current date differs from the date in UTC, so that tests detect days computed in the wrong
+    /// zone.
     package static var zoneWithOtherDate: String {
         let hour = Timestamp.now.milliseconds / 3_600_000 % 24
         return hour >= 10 ? "Pacific/Kiritimati" : "Pacific/Niue"
@@ -53,12 +54,12 @@ package struct Translator: Sendable {
         Details(name: outcome.passengerName, email: outcome.email, flight: outcome.flightID)
     }
 
-    /// Reads the answer to a command.
+    /// Decodes the reply to a command.
     package func reply(_ body: [UInt8], to command: Command) throws -> Reply {
         let object = try JSON.object(body)
         if object["status"]?.string == "pending" { return .pending }
         if object["status"] != nil { return .outcome(outcome(try JSON.decode(BookingOutcome.self, from: body))) }
-        // The outcomes of its bookings are compared by themselves.
+        // The reply lists bookings, whose outcomes are checked separately.
         if object["bookings"] != nil { return .done }
         let reply = try JSON.decode(CommandReply.self, from: body)
         switch command {

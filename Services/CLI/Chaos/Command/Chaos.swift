@@ -5,7 +5,8 @@ import CarameloHarness
 import CarameloLanguages
 import Foundation
 
-/// The chaos command: breaks everything under load, and reports whether anything was lost or done twice.
+/// The `caramelo-chaos` command, which injects faults under load and reports whether any command was lost, duplicated
+/// or reordered.
 @main
 struct Chaos: LongRun {
     static let name = "caramelo-chaos"
@@ -198,7 +199,7 @@ struct Chaos: LongRun {
     }
 }
 
-/// An executable that runs as a service.
+/// The value of `--replace`: an executable that runs instead of a service.
 struct Replacement: ExpressibleByArgument {
     let service: String
     let path: String

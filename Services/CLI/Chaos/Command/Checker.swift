@@ -2,8 +2,8 @@ import CarameloChecking
 import CarameloContract
 import CarameloModel
 
-/// Judges a run from its history and observations. It doesn't query the system, so tests can judge histories written by
-/// hand.
+/// Checks a run, given its history and observations. The checker does not query the system, so tests can give it
+/// synthetic histories.
 struct Checker {
     private(set) var findings: [Verdict.Finding] = []
     private(set) var counts = Verdict.Counts()
@@ -17,11 +17,11 @@ struct Checker {
 
     /// - Parameters:
     ///   - seen: the published events.
-    ///   - observed: the system's answers and stored data at the end.
+    ///   - observed: the final state of the system.
     ///   - oracle: the state before the run.
     ///   - deleted: the queues that were deleted with their messages.
-    ///   - seesChanges: `booking.changed` is published.
-    ///   - misdelivered: the errors in what the publishers received.
+    ///   - seesChanges: whether `booking.changed` events reach the probe.
+    ///   - misdelivered: the errors in the outcomes that the publishers received.
     init(
         _ history: History, _ seen: SeenEvents, _ observed: Observations, after oracle: Oracle = Oracle(),
         deleted: Set<String> = [], seesChanges: Bool = true, misdelivered: [Difference] = []
@@ -29,7 +29,7 @@ struct Checker {
         self.oracle = oracle
         for step in history.setup { check(Phase(begins: history.begins, ends: history.ends, step.map(\.issued))) }
         check(Self.phase(of: history, seen, observed, seesChanges: seesChanges))
-        // A rebuild of the figures restores lost candies, but doesn't publish their events again.
+        // A rebuild of the statistics restores lost candies, but does not publish their events again.
         let mayBeMissing: Set =
             deleted.contains { $0.hasPrefix("candy-accounting.confirmed") } ? ["candy.accounted"] : []
         let events = Self.events.union(seesChanges ? ["booking.changed"] : [])
@@ -41,7 +41,8 @@ struct Checker {
         counts.announcedAgain = seen.repeated
     }
 
-    /// The load as one phase. The stored bookings are its effect; their events are compared separately.
+    /// Converts the whole load into one phase. The outcomes come from the stored bookings, and the events are compared
+    /// with them separately.
     private static func phase(
         of history: History, _ seen: SeenEvents, _ observed: Observations, seesChanges: Bool
     ) -> Phase {
@@ -54,7 +55,7 @@ struct Checker {
         phase.trips = history.trips
         let changed = Set(corrected + history.chains.map(\.chain.subject) + history.trips.flatMap(\.requestIDs))
         phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seesChanges ? seen : nil)
-        // Only its event tells under which name and address a changed booking was confirmed.
+        // After a change, only the confirmation event still has the original name and e-mail address.
         for id in changed {
             guard let published = seen.outcomes[id]?.decided, published.status == .confirmed else { continue }
             for field in ["passenger_name", "email"] {
@@ -64,7 +65,7 @@ struct Checker {
         return phase
     }
 
-    /// The bookings that are now on an alternative to a cancelled flight.
+    /// The bookings that are on an alternative to a cancelled flight, and so may have been moved there.
     private static func movable(in history: History, _ observed: Observations) -> [String] {
         var alternatives: Set<String?> = []
         for case .end(_, let others, _) in history.load.map(\.planned.command) { alternatives.formUnion(others) }

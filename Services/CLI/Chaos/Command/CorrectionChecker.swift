@@ -1,7 +1,8 @@
 import CarameloChecking
 import CarameloModel
 
-/// Checks the corrections of names and the comments that are sent in no order. The highest revision counts.
+/// Checks the name corrections and comments that are sent outside chains, and so in no guaranteed order. The name with
+/// the highest revision must win.
 enum CorrectionChecker {
     static func differences(_ history: History, _ seen: SeenEvents, _ observed: Observations) -> [Difference] {
         var sent: [String: [(revision: Int, name: String, isAcknowledged: Bool)]] = [:]
@@ -12,7 +13,7 @@ enum CorrectionChecker {
         var differences = comments(history, observed)
         for (id, changes) in sent {
             let name = observed.bookings[id]?.details.name ?? ""
-            // A later one that was not confirmed may have arrived all the same.
+            // An unconfirmed change with a higher revision may also have arrived.
             let last = changes.filter(\.isAcknowledged).map(\.revision).max()
             if let last, !changes.contains(where: { $0.revision >= last && $0.name == name }) {
                 differences.append(Difference(id, "has the name \(name), not that of revision \(last)", .lost))
@@ -25,7 +26,7 @@ enum CorrectionChecker {
         return differences
     }
 
-    /// One of the comments on a booking is kept: the last that was handled.
+    /// Checks that each booking has kept one of its comments. Which comment was processed last is unknown.
     private static func comments(_ history: History, _ observed: Observations) -> [Difference] {
         var sent: [String: (texts: Set<String>, isAcknowledged: Bool)] = [:]
         for entry in history.load {

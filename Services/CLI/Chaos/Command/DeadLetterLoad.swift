@@ -4,20 +4,20 @@ import CarameloHarness
 import CarameloModel
 import Foundation
 
-/// Works on dead letters during a run, as people do: discards one after the other, and takes that back. What a list has
-/// shown, and what was answered, must still be there at the end.
+/// Simulates an operator during a run, who lists dead letters, discards one, and undoes the discard. Every listed
+/// letter and every acknowledged discard must still be stored at the end.
 actor DeadLetterLoad {
     private let client: BookingClient
-    /// The letters that a list has shown.
+    /// The ids of the letters that have appeared in a list.
     private(set) var listed: Set<String> = []
-    /// How often each was discarded with an answer.
+    /// The number of acknowledged discards of each letter.
     private(set) var discards: [String: Int] = [:]
-    /// A letter that may still be discarded.
+    /// The id of the letter whose discard has not been undone yet.
     private var discarded: String?
 
     init(_ client: BookingClient) { self.client = client }
 
-    /// Goes on until the task is cancelled.
+    /// Alternately discards a letter and undoes the discard, until the task is cancelled.
     func run(every pause: Duration) async {
         while !Task.isCancelled {
             try? await step()
@@ -36,7 +36,8 @@ actor DeadLetterLoad {
         if try await ask("discard", query)["action"] != nil { discards[letter.id, default: 0] += 1 }
     }
 
-    /// Opens the letter again. If it is not discarded, or is gone, the answer says so.
+    /// Reopens the discarded letter. A reply that the letter is not discarded, or does not exist, also completes the
+    /// step.
     private func undoDiscard() async throws {
         var query = LetterQuestion()
         query.id = discarded
@@ -63,7 +64,8 @@ actor DeadLetterLoad {
         return try JSONSerialization.jsonObject(with: Data(reply)) as? [String: Any] ?? [:]
     }
 
-    /// Takes the last discard back, and says what of all this is gone. Everything must have been repaired.
+    /// Undoes the last discard, and reports the letters and history entries that were lost. All faults must have been
+    /// repaired.
     func check() async throws -> [Difference] {
         let end = ContinuousClock.now + .seconds(120)
         while discarded != nil {

@@ -5,19 +5,20 @@ import CarameloHarness
 import CarameloModel
 import Foundation
 
-/// A run against services that already run. It books destinations for tests, breaks nothing, and cancels all its
-/// bookings.
+/// A run against an existing installation. It books its own test destinations, injects no faults, and cancels all its
+/// bookings at the end.
 struct DeploymentRun {
     let setup: Verdict.Setup
     let amqpURL: String
     let log: ProgressLog
     /// How long to wait for missing effects at the end.
     let timeout: Duration
-    /// What happens during the load.
+    /// An action that runs concurrently with the load.
     var meanwhile: @Sendable (Session) async throws -> Void = { _ in }
 
     func run() async throws -> Verdict {
-        // Random, because request ids must differ from those of other publishers and of earlier runs.
+        // The prefix is random, because the request ids must differ from the ids of other publishers and of earlier
+        // runs.
         let prefix = "\(Contract.testPrefix)\(UInt32.random(in: .min ... .max))"
         let zone = ProcessInfo.processInfo.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
         let session = try await Session(
@@ -26,11 +27,11 @@ struct DeploymentRun {
         log.line("The installation uses \(session.translator.currency) and \(session.translator.zone.identifier)")
         let result: Result<Verdict, any Error>
         do { result = .success(try await runAndCheck(session)) } catch { result = .failure(error) }
-        // In a task of its own, because this one may be cancelled.
+        // The cleanup needs its own task, because the current task may have been cancelled.
         let remaining = await Task { await cancelEverything(session) }.value
         await session.close()
         let verdict = try result.get()
-        // What was lost can't be cancelled, and is a finding already.
+        // Lost bookings cannot be cancelled, but they have already been reported as findings.
         if remaining > 0, verdict.isValid {
             throw TestFailure("\(remaining) bookings of \(prefix) could not be cancelled")
         }
@@ -88,9 +89,10 @@ struct DeploymentRun {
         ).union(chains.requestIDs).union(session.trips.flatMap(\.requestIDs))
     }
 
-    /// Waits until every request has an outcome and neither the figures change nor answers come. Commands may wait
-    /// in booking-intake's database, which can't be seen from here; ``Session/check`` waits for those that are later.
-    /// - Returns: false if that didn't happen in time.
+    /// Waits until every request has an outcome, the statistics have stopped changing, and no more replies arrive.
+    /// Commands may still wait in booking-intake's database, which this run cannot read; ``Session/check`` waits for
+    /// their effects.
+    /// - Returns: false if the system did not become idle in time.
     private func waitUntilQuiet(_ session: Session) async throws -> Bool {
         let end = ContinuousClock.now + timeout * 2.5
         let ids = requests(session, onlyAcknowledged: true)
@@ -99,7 +101,7 @@ struct DeploymentRun {
         var lastReplyCount = 0
         while ContinuousClock.now < end {
             let outcomes = session.probe.seen.outcomes
-            // Whatever was broken may still be away.
+            // A service may still be recovering from a fault, so errors are ignored.
             let reports = (try? await session.observer.reports(filters)) ?? [:]
             let replyCount = session.load.chains.sent.reduce(0) { $0 + $1.replies.count }
             let isUnchanged = !reports.isEmpty && reports == last && replyCount == lastReplyCount

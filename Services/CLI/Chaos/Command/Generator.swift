@@ -2,35 +2,35 @@ import CarameloChecking
 import CarameloModel
 import CarameloRandom
 
-/// Makes the commands of a run from its seed alone.
+/// Generates the commands of a run, determined by the seed alone.
 ///
-/// They use destinations, flights and addresses of their own, which a first phase creates. So the possible results of
-/// each command are known, whatever order they are carried out in.
+/// The commands use their own destinations, flights and e-mail addresses, and ``setup()`` creates the destinations and
+/// flights. The possible results of each command are therefore known, whatever the order of execution.
 struct Generator: Sendable {
     /// The number of commands.
     let count: Int
     /// The prefix of all ids, destinations, flights and addresses.
     let prefix: String
-    /// Some commands become dead letters. Rollouts and runs against an existing installation have no such commands,
-    /// and neither records nor groups.
+    /// Whether some commands are meant to become dead letters. It is false for rollouts and for runs against an
+    /// existing installation, which also have no records, groups or flight cancellations.
     let hasDeadLetters: Bool
-    /// Requests without a flight are rejected, so only a few are made.
+    /// Whether the system rejects requests without a flight. If so, only a few such requests are generated.
     var requiresFlight = false
     private var random: SeededGenerator
     private var chains: ChainMaker
     private var serial = 0
-    /// The latest requests, for duplicates and cancellations.
+    /// The latest requests, from which duplicates and cancellations are chosen.
     private var recent: [SentRequest] = []
     private var lastRecord: SentRecord?
     private var lastGroup: SentGroup?
-    /// A request that is only made for corrections and comments, and its last revision.
+    /// The request that currently receives corrections and comments, with its latest revision.
     private var corrected: (id: String, revision: Int)?
-    /// The requests on the next flight that ends.
+    /// The ids of the requests on the next flight to be cancelled.
     private var passengers: [String] = []
     private var cancelledFlightCount = 0
     /// The requests that already have a cancellation.
     private var cancelled: Set<String> = []
-    /// The revision of the flight and the destination that change during the run.
+    /// The latest revision of ``growingFlight`` and ``changingDestination``, which share one counter.
     private var revision = 1
 
     init(seed: UInt64, count: Int, prefix: String, hasDeadLetters: Bool = true, scope: ChainMaker.Scope = .everything) {
@@ -54,16 +54,16 @@ struct Generator: Sendable {
     var destinationOfTrips: String { "\(prefix) Isla de viajes" }
     /// A destination whose fare grows with every revision.
     var changingDestination: String { "\(prefix) Isla variable" }
-    /// A flight to that destination, with seats for everyone.
+    /// A flight to ``changingDestination``, with seats for everyone.
     var flightToChanging: String { "\(prefix)-C" }
     /// Flights with seats for everyone.
     var roomyFlights: [String] { (1...5).map { "\(prefix)-R\($0)" } }
-    /// Flights with few seats. Each is in high demand for a while, then the next.
+    /// Flights with few seats. The requests compete for one of these flights at a time.
     var scarceFlights: [String] { (0...count / 400).map { "\(prefix)-S\($0)" } }
     /// A flight that gets more seats with every revision.
     var growingFlight: String { "\(prefix)-G" }
     var departedFlight: String { "\(prefix)-D" }
-    /// Flights that are cancelled, each with two alternatives that have seats for four of its six passengers.
+    /// Flights to be cancelled. Each has six passengers, and two alternatives with four seats in total.
     var flightsToCancel: [(flight: String, others: [String])] {
         (0...count / 500).map { ("\(prefix)-E\($0)", ["\(prefix)-T\($0)", "\(prefix)-U\($0)"]) }
     }
@@ -71,12 +71,12 @@ struct Generator: Sendable {
     var addresses: Int { max(20, count / 30) }
     /// The e-mail address of a customer, numbered from 1.
     func address(_ number: Int) -> String { "p\(number).\(prefix)@example.com" }
-    /// A destination that is never set.
+    /// A destination that is never registered.
     var unknownDestination: String { "Nowhere \(prefix)" }
-    /// The destination of all records, which is never set either.
+    /// The destination of all records. It is never registered either.
     var recordDestination: String { "Historia \(prefix)" }
 
-    /// Creates the destinations, then the flights.
+    /// The setup commands in two steps: first the destinations, then the flights.
     mutating func setup() -> [[PlannedCommand]] {
         let fares = (destinations + [changingDestination]).map { name in
             let fare = Fare(
@@ -114,7 +114,7 @@ struct Generator: Sendable {
 
     // MARK: The load
 
-    /// A chain is sent beside this many other commands.
+    /// One chain is sent for each batch of this many other commands.
     static let commandsPerChain = 30
 
     mutating func nextChain() -> Chain {
@@ -145,7 +145,8 @@ struct Generator: Sendable {
         }
     }
 
-    /// Corrects a booking's name several times, or comments on it; now and then it makes another one for that.
+    /// Corrects the name of the current booking or comments on it. Occasionally it requests a new booking for this
+    /// purpose instead.
     private mutating func correction() -> PlannedCommand {
         if let (id, revision) = corrected, !random.happens(20) {
             if random.happens(30) {
@@ -166,7 +167,8 @@ struct Generator: Sendable {
         return plan(.request, .request(request))
     }
 
-    /// Books a flight for six passengers, and cancels it when the last of them has an outcome.
+    /// Books the next of six passengers on a flight. After the sixth, it cancels the flight as soon as that passenger
+    /// has an outcome.
     private mutating func passengerOrFlightCancellation() -> PlannedCommand {
         guard cancelledFlightCount < flightsToCancel.count else { return submit(request()) }
         let (flight, others) = flightsToCancel[cancelledFlightCount]
@@ -177,7 +179,7 @@ struct Generator: Sendable {
             cancelledFlightCount = cancelledFlightCount + 1
             return planned
         }
-        // Few addresses, so that some are families.
+        // There are only four addresses, so that some passengers form families.
         let email = address(random.number(1...4))
         var request = random.request(
             "\(prefix)-e\(serial)", name: "\(serial)", email: email, to: destinations[0], on: flight)
@@ -227,7 +229,7 @@ struct Generator: Sendable {
         return random.request("\(prefix)-r\(serial)", name: "\(serial)", email: email, to: destination, on: flight)
     }
 
-    /// Makes a record of an earlier system; or repeats or cancels the last one, which may still be on its way.
+    /// Generates a record of a previous system, or repeats or cancels the last record, which may still be in flight.
     private mutating func record() -> PlannedCommand {
         if let last = lastRecord, random.happens(30) {
             if random.happens(50) { return plan(.record, .record(last), wantsReply: random.happens(50)) }
@@ -243,7 +245,8 @@ struct Generator: Sendable {
         return plan(.record, .record(record), wantsReply: random.happens(20))
     }
 
-    /// Makes a group of one to four, often more than a scarce flight has seats for; or repeats or cancels the last one.
+    /// Generates a group of one to four requests, often more than a scarce flight has seats for. Sometimes it repeats
+    /// or cancels the last group instead.
     private mutating func group() -> PlannedCommand {
         if let last = lastGroup, random.happens(30) {
             if random.happens(50) { return plan(.group, .group(last), wantsReply: random.happens(20)) }
@@ -269,7 +272,8 @@ struct Generator: Sendable {
         return plan(.group, .group(group), wantsReply: random.happens(20))
     }
 
-    /// Makes an invalid request. Without its destination it would be counted among everybody's rejections.
+    /// Generates an invalid request. In runs without dead letters the destination stays valid, because the rejection
+    /// would otherwise be counted among the installation's real rejections.
     private mutating func invalidRequest() -> SentRequest {
         let valid = request()
         while true {
@@ -297,25 +301,26 @@ struct Generator: Sendable {
         return request
     }
 
-    /// Sends a recent or older request again, as another message.
+    /// Repeats an earlier request as a new message.
     private mutating func duplicate() -> PlannedCommand {
         guard let request = recentRequest() else { return submit(request()) }
         let copy = random.respelled(request)
         return plan(.duplicate, .request(copy.duplicates(request) ? copy : request), wantsReply: random.happens(20))
     }
 
-    /// Makes another request with a used id. It is refused, unless it arrives first.
+    /// Generates a different request with an id that was already used. It is refused unless it arrives before the
+    /// original.
     private mutating func reuse() -> PlannedCommand {
         guard var request = recentRequest() else { return submit(request()) }
         request.fields["passenger_name"] = .text("Somebody Else")
         if hasDeadLetters { return plan(.reuse, .request(request), wantsReply: random.happens(20)) }
-        // The refused one becomes a dead letter, unless it can be answered.
+        // The `reply_to` keeps the refused request from becoming a dead letter.
         var planned = plan(.reuse, .request(request), wantsReply: true)
         planned.after = request.id
         return planned
     }
 
-    /// What a cancellation waits for, of its request.
+    /// How far a request must have progressed before its cancellation is sent.
     private enum Awaited { case nothing, confirm, outcome }
 
     /// Cancels a request, at most once, so that each effect belongs to one cancellation.
@@ -324,7 +329,7 @@ struct Generator: Sendable {
         else {
             return submit(request())
         }
-        // A refused cancellation becomes a dead letter, unless it can be answered.
+        // A refused cancellation becomes a dead letter unless it has a `reply_to`.
         var planned = plan(.cancel, .cancel(request.id), wantsReply: !hasDeadLetters || random.happens(12))
         planned.after = awaited == .nothing ? nil : request.id
         planned.waitsOnlyForConfirm = awaited == .confirm
@@ -342,8 +347,8 @@ struct Generator: Sendable {
             : .schedule(FlightChange("\(prefix)-N\(serial)", to: destinations[0], departs: "tomorrow", seats: 1))
     }
 
-    /// Adds seats and changes the departure, or raises a fare, while bookings come in. Or it changes a flight's
-    /// destination, which is refused once a seat is taken.
+    /// Changes a flight or a fare while it is being booked: adds seats and moves the departure, or raises the fare.
+    /// Some flight changes also name another destination, which is refused once a seat is taken.
     private mutating func fareOrFlightChange() -> PlannedCommand {
         revision += 1
         if random.happens(50) {

@@ -1,26 +1,29 @@
 import CarameloHarness
 import Foundation
 
-/// What `bookings health` reported during a run, and the progress that a listener saw at the same times.
+/// Samples of `bookings health` during a run, each with the progress that the probe had seen at that time. They show
+/// whether the health check reports stalls correctly.
 struct HealthSamples: Sendable {
     struct Sample: Sendable {
-        /// In seconds since the start of the run.
+        /// The seconds since the start of the run.
         let time: Double
         let work: WorkDone
-        /// The reported problems; nil if all is well.
+        /// The reported problems; nil if the system was healthy.
         let alarm: String?
     }
 
     private static let interval = Duration.seconds(3)
-    /// For how many seconds health may be green while work is stalled.
+    /// The maximum number of seconds for which the health check may report no problem while work is stalled.
     private static let maxGreenSeconds = 30.0
-    /// Nothing is concluded from samples that are more seconds apart: the whole machine may have been suspended.
+    /// The maximum number of seconds between samples that are compared. After a longer gap, the whole machine may have
+    /// been suspended.
     private static let maxGapSeconds = 10.0
 
     var samples: [Sample] = []
 
     /// Takes samples until the task is cancelled.
-    /// - Parameter hasFaults: without faults every service replies, however late, so the command waits for that.
+    /// - Parameter hasFaults: whether the run has faults. Without faults every service replies eventually, so the
+    ///   command gets a long timeout.
     static func record(_ testbed: Testbed, _ session: Session, hasFaults: Bool) async throws -> HealthSamples {
         var recorded = HealthSamples()
         while (try? await Task.sleep(for: interval)) != nil {
@@ -38,7 +41,7 @@ struct HealthSamples: Sendable {
         return recorded
     }
 
-    /// A finding for each kind of work that was stalled for too long while health was green.
+    /// A finding for each kind of work that was stalled for too long while the health check reported no problem.
     var missedStalls: [Verdict.Finding] {
         WorkDone.Kind.allCases.compactMap { kind in
             guard var lastProgress = samples.first else { return nil }

@@ -1,7 +1,7 @@
 import CarameloChecking
 import CarameloModel
 
-/// A command, and how it is sent.
+/// A generated command, with the options for sending it.
 struct PlannedCommand: Sendable, Hashable {
     /// The names under which the report counts commands.
     enum Kind: String, CaseIterable, Sendable {
@@ -29,25 +29,26 @@ struct PlannedCommand: Sendable, Hashable {
     var id: String
     var kind: Kind
     var command: Command
-    /// The message has a `reply_to`.
+    /// Whether the message has a `reply_to`.
     var wantsReply = false
-    /// The command waits until this request's outcome has been published.
+    /// A request id. The command is held back until that request's outcome has been published.
     var after: String?
-    /// It waits only until the broker has confirmed that request.
+    /// Whether the command waits only for the broker's confirm of the request in ``after``, instead of its outcome.
     var waitsOnlyForConfirm = false
 }
 
-/// The commands that were sent, and their answers.
+/// The commands that a run has sent, with their confirms and replies.
 struct History: Sendable {
     struct Entry: Sendable {
         var planned: PlannedCommand
-        /// The broker confirmed the command, or it was answered. Otherwise it may have been lost or not.
+        /// Whether the command was confirmed by the broker or received a reply. Otherwise it may or may not have
+        /// arrived.
         var isAcknowledged: Bool
         var reply: Reply?
-        /// The command was published several times, each time as another message.
+        /// Whether the command may have been published several times, each time as a separate message.
         var isRepeated = false
 
-        /// The entry as the oracle takes it.
+        /// The entry converted for the oracle.
         var issued: IssuedCommand {
             var issued = IssuedCommand(planned.command, reply: reply, wantsReply: planned.wantsReply)
             issued.isAcknowledged = isAcknowledged
@@ -65,13 +66,13 @@ struct History: Sendable {
     var rules = Rules()
     /// The commands of the setup, step by step.
     var setup: [[Entry]] = []
-    /// The load, in no order.
+    /// The commands of the main load, in no particular order.
     var load: [Entry] = []
-    /// The chains, which are sent beside the load.
+    /// The chains, which are sent concurrently with the main load.
     var chains: [SentChain] = []
     /// The checkouts. Their requests, groups and fare changes are in ``load``.
     var checkouts: [Checkout] = []
-    /// The trips, which are sent beside the load.
+    /// The trips, which are sent concurrently with the main load.
     var trips: [Trip] = []
 
     var all: [Entry] { setup.flatMap(\.self) + load }

@@ -13,10 +13,10 @@ final class Latencies: Sendable {
 
     private var now: Double { (ContinuousClock.now - start) / .seconds(1) }
 
-    /// Notes that a request is due now.
+    /// Records that a request is due now.
     func begin(_ requestID: String) { state.withLock { $0.begun[requestID] = now } }
 
-    /// Notes an outcome. Only the first of a request counts.
+    /// Records that an outcome has arrived. Only a request's first outcome counts.
     func end(_ requestID: String) {
         state.withLock { state in
             guard let begun = state.begun.removeValue(forKey: requestID) else { return }
@@ -24,7 +24,7 @@ final class Latencies: Sendable {
         }
     }
 
-    /// When each request with an outcome was due, and how long that took.
+    /// For each request with an outcome: when it was due, and how many seconds the outcome took.
     var samples: [(begun: Double, seconds: Double)] { state.withLock { $0.samples } }
 
     /// Nil if there were no outcomes.
@@ -32,7 +32,8 @@ final class Latencies: Sendable {
 }
 
 extension Verdict.Latency {
-    /// - Parameter taken: when each request was due and how long its outcome took, in seconds.
+    /// Summarises the samples, or returns nil if there are none.
+    /// - Parameter samples: when each request was due and how long its outcome took, in seconds.
     init?(of samples: [(begun: Double, seconds: Double)]) {
         guard !samples.isEmpty else { return nil }
         let all = samples.map(\.seconds).sorted()
@@ -51,7 +52,7 @@ extension Verdict.Latency {
 }
 
 extension [Double] {
-    /// The value that a share of these sorted numbers doesn't exceed.
-    /// - Precondition: the array isn't empty.
+    /// The nearest-rank percentile, for a `share` from 0 to 1.
+    /// - Precondition: the array is sorted and not empty.
     func percentile(_ share: Double) -> Double { self[Swift.max(0, Int((share * Double(count)).rounded(.up)) - 1)] }
 }

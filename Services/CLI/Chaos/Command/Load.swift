@@ -6,10 +6,10 @@ import CarameloLocking
 import CarameloModel
 import Foundation
 
-/// Sends the commands at a steady rate, and records what came back.
+/// Sends the generated commands at a steady rate, and records their confirms and replies.
 final class Load: Sendable {
-    /// The time limit for a confirm or an answer. After it, nobody knows whether the command arrived. Changes of
-    /// destinations and flights have longer, because the correct results of later commands depend on them.
+    /// The time limit for a confirm or a reply, after which the command's result counts as unknown. Changes of
+    /// destinations and flights have a longer limit, because the expected results of later commands depend on them.
     private static func replyTimeout(with planned: PlannedCommand) -> Duration {
         [.set, .schedule, .end].contains(planned.kind) ? longTimeout : .seconds(60)
     }
@@ -20,17 +20,17 @@ final class Load: Sendable {
         var entries: [History.Entry] = []
         var sent = 0
         var sentAtRate = 0
-        /// Requests of which nobody knows whether they arrived.
+        /// The ids of the requests that may or may not have arrived.
         var unknown: Set<String> = []
-        /// Requests that the broker has confirmed.
+        /// The ids of the requests that the broker has confirmed.
         var published: Set<String> = []
-        /// Commands that wait for a confirm or an outcome.
+        /// The commands that are held back until an earlier request has a confirm or an outcome.
         var waiting: [PlannedCommand] = []
-        /// No more commands are made.
+        /// Whether the generation of commands has ended.
         var isComplete = false
     }
 
-    /// One for each publisher.
+    /// One client for each publisher.
     private let clients: [BookingClient]
     let chains: ChainSender
     private let probe: Probe
@@ -53,7 +53,8 @@ final class Load: Sendable {
     }
 
     var sent: Int { state.withLock { $0.sent } }
-    /// Leaves out the commands that were sent after the load was complete, because they include no new bookings.
+    /// The number of commands sent before the load was complete. Later commands are excluded, because they include no
+    /// new bookings.
     var sentAtRate: Int { state.withLock(\.sentAtRate) }
     var isComplete: Bool { state.withLock(\.isComplete) }
     var confirmed: Int { state.withLock { $0.entries.count(where: \.isAcknowledged) } }
@@ -62,7 +63,7 @@ final class Load: Sendable {
     func setUp(_ commands: [PlannedCommand]) async throws -> [History.Entry] {
         let entries = await withTaskGroup(of: History.Entry.self) { group in
             for var planned in commands {
-                // Only an answer tells that the command was carried out.
+                // Only a reply shows that the command has taken effect.
                 planned.wantsReply = true
                 group.addTask { [planned] in await self.send(planned) }
             }
@@ -99,8 +100,8 @@ final class Load: Sendable {
         }
     }
 
-    /// Makes no more commands. Those already made are still sent.
-    /// - Returns: false if all had been made before.
+    /// Stops generating commands. The commands that were already generated are still sent.
+    /// - Returns: false if all commands had already been generated.
     func stopGenerating() -> Bool {
         state.withLock { state in
             defer { state.isComplete = true }
@@ -108,8 +109,8 @@ final class Load: Sendable {
         }
     }
 
-    /// Sends the commands that still wait for an outcome, and the rest of the chains.
-    /// - Parameter limit: the time limit, after which the rest is never sent.
+    /// Sends the commands that are still held back, and waits until all chains are confirmed.
+    /// - Parameter limit: the time limit, after which the remaining commands are never sent.
     func finish(within limit: Duration) async {
         let end = ContinuousClock.now + limit
         await withDiscardingTaskGroup { group in
@@ -131,7 +132,8 @@ final class Load: Sendable {
 
     var entries: [History.Entry] { state.withLock { $0.entries } }
 
-    /// Removes and returns the commands that wait no longer. Those for a request that may be lost are dropped.
+    /// Removes and returns the held-back commands that can be sent now. Commands that wait for a request that may have
+    /// been lost are dropped.
     private func takeReadyCommands() -> [PlannedCommand] {
         let waiting = state.withLock { state in
             state.waiting.removeAll { state.unknown.contains($0.after ?? "") }
@@ -166,7 +168,7 @@ final class Load: Sendable {
         }
     }
 
-    /// Publishes a command until it is confirmed or answered, each time with the same id.
+    /// Publishes a command until it is confirmed or has a reply, each time with the same id.
     func send(_ planned: PlannedCommand) async -> History.Entry {
         let start = ContinuousClock.now
         let client = clients[planned.command.requestIDs.first.map(Publishers.index) ?? 0]
@@ -184,7 +186,7 @@ final class Load: Sendable {
                 let reply = try? translator.reply(body, to: planned.command)
                 return History.Entry(planned: planned, isAcknowledged: true, reply: reply, isRepeated: isRepeated)
             } catch {
-                // A returned message has not arrived. In all other cases it may have.
+                // Only a returned message has certainly not arrived, so no other error is retried.
                 guard case .nobodyServes = error, remaining > .seconds(1) else {
                     return History.Entry(planned: planned, isAcknowledged: false, isRepeated: planned.wantsReply)
                 }

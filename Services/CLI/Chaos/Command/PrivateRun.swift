@@ -6,23 +6,23 @@ import CarameloLocking
 import CarameloModel
 import Foundation
 
-/// A run with faults, on its own servers and services.
+/// A run that starts its own servers and services, and can therefore inject faults.
 struct PrivateRun {
     let setup: Verdict.Setup
     let faults: Set<Fault>
-    /// Replaces the faults, if it is set.
+    /// If enabled, the run replaces replicas instead of injecting faults.
     let rollout: Rollout
     /// Executables that run instead of the services, by service.
     let binaries: [String: String]
     let log: ProgressLog
     /// How long to wait for missing effects at the end.
     let timeout: Duration
-    /// Judges only by what can be seen of services that run elsewhere.
+    /// Whether to use only the checks that are possible against an existing installation.
     let isFromOutside: Bool
 
     /// The longest time without progress, after which the missing effects count as lost.
     private static let stallTimeout = Duration.seconds(300)
-    /// How often a listener may receive one event while another listener refuses it.
+    /// The maximum number of times that the probe may receive one event while another listener refuses it.
     private static let maxCopies = 10
 
     func run() async throws -> Verdict {
@@ -30,7 +30,7 @@ struct PrivateRun {
             throw TestFailure("use --amqp-url to test an installation, or ./dev chaos in a source checkout")
         }
         log.line("Starting servers and \(setup.replicas) of every service")
-        // Proxies take much of the processors, and only faults of the network need them.
+        // Proxies use a lot of processor time, so only the routes that network faults need get a proxy.
         let routes = Set(faults.flatMap(\.routes))
         let testbed = try await Testbed(
             name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
@@ -107,11 +107,12 @@ struct PrivateRun {
         verdict.counts.kills = done.kills
         verdict.gaps = done.gaps
         verdict.handovers = done.handovers
-        // Without faults a service has no reason to end.
+        // In a rollout every unexpected exit is a finding. In other runs only crashes are, because a fault can make a
+        // service exit.
         let exits = rollout.isEnabled ? done.unexpectedExits : done.crashes
         verdict.findings += exits.map { .init(kind: "unexpected", subject: "a service", problem: $0) }
         verdict.counts.unexpected += exits.count
-        // Causes come before their effects, because only the first findings are printed.
+        // Causes are listed before their effects, because only the first findings are printed.
         let misreported = samples.missedStalls + (faults.isEmpty ? samples.falseAlarms : [])
         verdict.findings.insert(contentsOf: checkOperations(done, session) + misreported, at: 0)
         verdict.recordCoverage(of: session, finalHealth)
@@ -122,7 +123,8 @@ struct PrivateRun {
         return verdict
     }
 
-    /// Judges a run that had only routine operations. Other faults interrupt operations, and cause copies of events.
+    /// Checks a run that had only routine operations. Other runs are exempt, because their faults interrupt the
+    /// operations and cause duplicate events.
     private func checkOperations(_ done: NemesisTally, _ session: Session) -> [Verdict.Finding] {
         guard !faults.isEmpty, faults.isSubset(of: Fault.routine) else { return [] }
         var findings =
@@ -155,8 +157,8 @@ struct PrivateRun {
         return NemesisTally()
     }
 
-    /// Waits until there is no work left for some seconds in a row, because the broker updates its counts only now and
-    /// then.
+    /// Waits until no work is left in four consecutive checks. One check is not enough, because the broker updates its
+    /// counts only periodically.
     /// - Returns: false if there was no progress for too long.
     private func waitUntilQuiet(_ testbed: Testbed, _ session: Session, _ stored: StoredBookings) async throws -> Bool {
         var end = ContinuousClock.now + Self.stallTimeout

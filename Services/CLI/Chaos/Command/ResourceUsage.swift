@@ -2,9 +2,10 @@ import CarameloHarness
 import CarameloLanguages
 import Foundation
 
-/// What services and servers hold at one moment. Over hours it shows what piles up.
+/// The memory, sockets, files and queues that the services and servers use at one moment. Samples over several hours
+/// reveal leaks.
 struct ResourceUsage: Codable, Sendable {
-    /// By part and unit, such as `pricing: sockets`. The processes of a part count together.
+    /// The amounts by part and unit, such as `pricing: sockets`. The processes of a part are added up.
     var amounts: [String: Double] = [:]
 
     /// A row for each part and unit, with its median in each fifth of a run.
@@ -24,7 +25,7 @@ struct ResourceUsage: Codable, Sendable {
 }
 
 extension Testbed {
-    /// Looks every ten seconds, until the task is cancelled.
+    /// Takes a sample every ten seconds, until the task is cancelled.
     func recordResourceUsage() async -> [ResourceUsage] {
         var all: [ResourceUsage] = []
         while (try? await Task.sleep(for: .seconds(10))) != nil { all.append(await resourceUsage()) }

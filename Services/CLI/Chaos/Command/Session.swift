@@ -8,7 +8,8 @@ import CarameloLanguages
 import CarameloModel
 import Foundation
 
-/// The parts of every run: the commands, the client that sends them, and the probe and queries that observe the system.
+/// The components that every run needs: the generator, the clients that send its commands, and the probe and queries
+/// that observe the system.
 final class Session: Sendable {
     let setup: Verdict.Setup
     let generator: Generator
@@ -25,9 +26,9 @@ final class Session: Sendable {
     /// Nil in a run without trips.
     private let tripLoad: TripLoad?
     let observer: Observer
-    /// One for each publisher.
+    /// One client for each publisher.
     private let clients: [BookingClient]
-    /// Publishes what belongs to nobody.
+    /// The client for messages that do not belong to a particular publisher.
     var client: BookingClient { clients[0] }
     private let queries: BookingClient
     /// How long to wait for missing effects.
@@ -36,8 +37,8 @@ final class Session: Sendable {
     /// Connects and starts to listen. The services must be ready.
     /// - Parameters:
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
-    ///   - zone: the services' `REPORT_TIME_ZONE`, unless they report it.
-    ///   - scope: the chains that the services can take.
+    ///   - zone: the `REPORT_TIME_ZONE` to assume if the services do not report theirs.
+    ///   - scope: the kinds of chains that may be sent.
     init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
         timeout: Duration = .seconds(120), scope: ChainMaker.Scope
@@ -75,7 +76,7 @@ final class Session: Sendable {
         }
     }
 
-    /// The destinations that the run registers, except those of chains.
+    /// The destinations that the run registers, except the destinations that chains create.
     var destinations: [String] {
         generator.destinations + [generator.changingDestination, generator.destinationOfTrips]
             + (checkoutLoad.map { [$0.maker.destination] } ?? [])
@@ -84,16 +85,17 @@ final class Session: Sendable {
     /// The commands that were sent after the setup, except chains, trips, holds and releases.
     var entries: [History.Entry] { load.entries + (checkoutLoad?.entries ?? []) }
 
-    /// The trips, with the rounds that have begun.
+    /// The trips, each with the rounds that have begun.
     var trips: [Trip] { tripLoad?.sender.sent ?? [] }
 
-    /// Services that run elsewhere may keep `booking.changed` from listeners.
+    /// Whether `booking.changed` events reach the probe. An existing installation may withhold them from listeners.
     var seesChanges: Bool { setup.deployment == nil || probe.count(of: RoutingKey.bookingChanged) > 0 }
 
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
 
-    /// Leaves out the empty queues, the probe's, the store of the dead letters, and the run's own health queries.
+    /// Selects the queues that have pending work. It omits empty queues, the probe's queues, the dead-letter store, and
+    /// the queues of the run's own health queries.
     static func backlog(_ queues: [String: Int]) -> [String: Int] {
         queues.filter { name, count in
             count > 0 && !name.hasPrefix(self.queues) && !name.hasPrefix("dead-letter.store")
@@ -103,8 +105,8 @@ final class Session: Sendable {
 
     static var now: Int { Int(Timestamp.now.milliseconds) }
 
-    /// Creates destinations and flights, then sends the load while `meanwhile` runs, and at last the commands that
-    /// waited for an outcome.
+    /// Creates the destinations and flights, sends the load while `meanwhile` runs, and finally sends the commands that
+    /// were held back for an outcome.
     func run(meanwhile: @Sendable () async throws -> Void) async throws -> History {
         var history = History()
         history.begins = Self.now
@@ -140,7 +142,8 @@ final class Session: Sendable {
         return history
     }
 
-    /// Checks that destinations and flights exist. Earlier requests for them would rightly be rejected.
+    /// Whether the destinations and flights that these commands create exist. Until they do, requests for them would
+    /// correctly be rejected.
     private func exist(_ commands: [PlannedCommand]) async throws -> Bool {
         var destinations: Set<String> = []
         var flights: Set<String> = []
@@ -156,8 +159,8 @@ final class Session: Sendable {
             && destinations.allSatisfy { known[$0] != nil }
     }
 
-    /// Judges the run. If there are findings it observes again for a while, because some effects may still be on their
-    /// way. The oracle is evaluated after each observation.
+    /// Checks the run. While there are findings, it observes and checks again until the timeout, because some effects
+    /// may be late. The `oracle` argument is evaluated again after each observation.
     func check(
         _ history: History, after oracle: @autoclosure () -> Oracle, deleted: Set<String> = [], _ log: ProgressLog,
         observe: () async throws -> Observations
@@ -177,7 +180,7 @@ final class Session: Sendable {
         }
     }
 
-    /// Adds the chains, with the answers that have come so far.
+    /// Adds the chains, with the replies that have arrived so far.
     private func withChains(_ history: History) -> History {
         var history = history
         history.chains = load.chains.sent
@@ -185,7 +188,7 @@ final class Session: Sendable {
         return history
     }
 
-    /// Asks for everything that has this run's names, except bookings.
+    /// Queries the reports, flights, customers, destinations and ledgers of this run. The caller adds the bookings.
     func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
         let names =
             destinations
@@ -208,8 +211,8 @@ final class Session: Sendable {
         return observed
     }
 
-    /// The whole ledger of private services, but only the trips of an existing installation. The days allow for the
-    /// longest run and for another time zone.
+    /// Selects the whole ledger in a private run, but only the trips' rows in an existing installation. The range of
+    /// days allows for the longest run and for a different time zone.
     private var ledgerFilters: [Observations.Filter] {
         let first = translator.day(of: .now.advanced(bySeconds: -2 * 86_400))
         let days = first...translator.day(of: .now.advanced(bySeconds: 86_400))
@@ -232,8 +235,8 @@ final class Session: Sendable {
         await queries.close()
     }
 
-    /// Records the backlog every second and prints a line every five, until the task is cancelled.
-    /// - Parameter backlog: the waiting messages by queue; nil while the broker doesn't answer.
+    /// Records the backlog every second and prints the progress every five seconds, until the task is cancelled.
+    /// - Parameter backlog: returns the number of waiting messages by queue, or nil while the broker does not respond.
     func watch(_ log: ProgressLog, backlog: (@Sendable () async -> [String: Int]?)? = nil) async {
         var reported = 0
         var tick = 0

@@ -25,7 +25,7 @@ struct StoredBookings: Sendable {
         var bookings: [String: Observations.Booking] = [:]
         var last = 0
         while true {
-            // In parts, because a statement may take 30 s at most.
+            // The bookings are read in batches, because a statement may take at most 30 s.
             let rows = try await database.query(
                 """
                 SELECT number, request_id, status, (extract(epoch FROM settled_at) * 1000)::bigint, reason, problems,
@@ -72,7 +72,7 @@ struct StoredBookings: Sendable {
     }
 }
 
-/// The column `problems`.
+/// The JSON value in the column `problems`.
 private struct Problems: Codable {
     let problems: [Problem]
 }

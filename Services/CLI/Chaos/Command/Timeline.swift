@@ -1,32 +1,32 @@
 import CarameloLocking
 
-/// The course of a run, second by second, for the report's plot. Times are in seconds since the start.
+/// The rates, backlog and faults of a run over time, for the report's plot. Times are in seconds since the start.
 struct Timeline: Codable, Sendable {
     struct Second: Codable, Sendable {
         /// Commands that the broker confirmed to the client.
         var confirmed = 0
         /// Outcomes and cancellations seen for the first time.
         var outcomes = 0
-        /// Messages in all work queues; nil if the broker didn't answer.
+        /// The number of messages in all work queues; nil if the broker did not respond.
         var backlog: Int?
     }
     /// A fault from its injection to its end. A kill has no length.
     struct Span: Codable, Sendable {
-        /// The fault's name, as `--faults` takes it.
+        /// The fault's name, as given to `--faults`.
         var fault: String
         /// The affected part, such as `pricing` or `rabbitmq`.
         var target: String
         var begins: Double
         var ends: Double
-        /// Of the bookings that were requested meanwhile; nil until the run is over.
+        /// The waits of the bookings that were requested during the fault; nil until the run is over.
         var waits: Waits?
 
-        /// The seconds that it touches.
+        /// The whole seconds that the fault overlaps.
         var seconds: ClosedRange<Int> { Int(begins)...Int(ends) }
     }
 
     var seconds: [Second] = []
-    /// In the order of their start.
+    /// The faults, sorted by their start.
     var faults: [Span] = []
     /// When all faults were repaired.
     var healed: Double?

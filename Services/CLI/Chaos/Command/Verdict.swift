@@ -1,6 +1,6 @@
 /// The result of a run, from which the report is made. Its property names are the keys of `report.json`.
 struct Verdict: Codable, Sendable {
-    /// The options of the run. The same ones send the same commands and schedule the same faults again.
+    /// The options of the run. The same options reproduce the same commands and the same fault schedule.
     struct Setup: Codable, Sendable {
         var seed: UInt64
         var seconds: Int
@@ -8,13 +8,13 @@ struct Verdict: Codable, Sendable {
         /// Commands per second.
         var rate: Int
         var faults: [String]
-        /// The broker of services that already ran, without credentials; nil for private servers.
+        /// The broker URL of an existing installation, without credentials; nil for private servers.
         var deployment: String?
         /// How the replicas were replaced; nil in a run with faults.
         var rollout: Rollout?
         /// Whether the broker had three nodes.
         var cluster = false
-        /// Whether faults were rare, and holdings were recorded.
+        /// Whether faults were rare, and resource usage was recorded.
         var soak = false
         /// Whether the load included checkouts.
         var checkouts = true
@@ -23,26 +23,27 @@ struct Verdict: Codable, Sendable {
         /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
         var requiresFlight = false
 
-        /// Nothing is killed or cut off, so the broker delivers each command once.
+        /// Whether the run has no faults or restarts, in which case the broker delivers each command exactly once.
         var isUndisturbed: Bool { faults.isEmpty && rollout == nil && deployment == nil }
 
         struct Rollout: Codable, Sendable {
             /// `sigterm` or `sigkill`.
             var signal: String
             var rounds: Int
-            /// The folder with the executables of the other version, if it switched between two.
+            /// The folder with the executables of the other version, if the rollout switched between two versions.
             var from: String?
         }
     }
     /// The counts, named as in Jepsen.
     struct Counts: Codable, Sendable {
-        /// Sent commands by kind, such as `booking.request` or `duplicate`.
+        /// The number of sent commands by kind. The keys are the raw values of ``PlannedCommand/Kind``, or routing
+        /// keys.
         var commands: [String: Int] = [:]
         /// Commands that the broker confirmed to the client.
         var confirmed = 0
-        /// Commands that the broker never confirmed. They may have arrived or not.
+        /// Commands that the broker never confirmed. They may or may not have arrived.
         var unknown = 0
-        /// Those of them that asked for a reply and got none within a minute, by kind.
+        /// The unknown commands that requested a reply and received none within a minute, by kind.
         var unanswered: [String: Int] = [:]
         /// Unknown commands that took effect.
         var recovered = 0
@@ -50,13 +51,13 @@ struct Verdict: Codable, Sendable {
         var lost = 0
         /// Commands with more than one effect.
         var duplicated = 0
-        /// Effects that nothing asked for, or that the rules forbid.
+        /// Effects that no command requested, or that the rules forbid.
         var unexpected = 0
         /// Chains of commands about one booking, flight or fare.
         var chains = 0
         /// Chains that were published again on another channel, in whole or in part.
         var chainsResent = 0
-        /// Chains that took effect in another order, and cancellations that overtook their requests.
+        /// Chains that took effect out of order, and cancellations that overtook their requests.
         var misordered = 0
         /// Outcomes by status or reason.
         var outcomes: [String: Int] = [:]
@@ -65,11 +66,11 @@ struct Verdict: Codable, Sendable {
         /// Dead letters that the rules require.
         var deadLettersExpected = 0
         var deadLetters = 0
-        /// Dead letters that a list had shown during the run.
+        /// Dead letters that were listed during the run.
         var lettersShown = 0
-        /// How often one was discarded, and opened again.
+        /// How often a dead letter was discarded and reopened.
         var lettersDiscarded = 0
-        /// Dead letters that should have been handled.
+        /// Valid messages that became dead letters.
         var bystanders = 0
         /// Processes killed with SIGKILL, including servers.
         var kills = 0
@@ -77,17 +78,18 @@ struct Verdict: Codable, Sendable {
         var checkouts: CheckoutCounts?
         /// Nil in a run without trips.
         var trips: TripCounts?
-        /// The rows of the largest ledger that was compared; nil if none was.
+        /// The number of rows in the largest ledger that was compared; nil if no ledger was compared.
         var ledgerRows: Int?
     }
+    /// A violation that makes the run invalid.
     struct Finding: Codable, Sendable {
         /// The name of a `Difference.Kind`, or `stalled`, `unhealthy`, `misreported` or `slow`.
         var kind: String
-        /// The affected request id, destination, flight, address or figure.
+        /// The affected request id, destination, flight, address or report.
         var subject: String
         var problem: String
     }
-    /// A point between two steps of a service's work at which it was killed on purpose.
+    /// A point between two steps of processing a message, at which a service is killed on purpose.
     struct Gap: Codable, Sendable {
         var queue: String
         /// The message's routing key.
@@ -104,7 +106,7 @@ struct Verdict: Codable, Sendable {
         var replica: String
         /// Seconds from the signal until the process had ended.
         var ending: Double
-        /// Seconds from then until its successor was ready; nil if that took over two minutes.
+        /// Seconds from the end of the process until its successor was ready; nil if that took over two minutes.
         var starting: Double?
     }
     /// The time from when a request is due until its outcome is seen, in seconds.
@@ -112,9 +114,9 @@ struct Verdict: Codable, Sendable {
         var p50: Double
         var p99: Double
         var longest: Double
-        /// The highest 99th percentile of any ten seconds.
+        /// The highest 99th percentile in any ten-second window.
         var worstP99: Double
-        /// The longest time in which a request waited and no outcome came at all.
+        /// The longest period in which at least one request was waiting and no outcome arrived.
         var longestSilence = 0.0
     }
 
@@ -124,11 +126,12 @@ struct Verdict: Codable, Sendable {
     var unchecked: [Unchecked] = []
     var gaps: [Gap] = []
     var handovers: [Handover] = []
+    /// The samples of resource usage in a soak run.
     var holdings: [ResourceUsage] = []
     /// Nil if there was no outcome.
     var latency: Latency?
     var waits = Waits()
-    /// By the fault's name.
+    /// The waits during each kind of fault, by the fault's name.
     var waitsByFault: [String: Waits] = [:]
     var timeline = Timeline()
 
@@ -139,8 +142,8 @@ struct Verdict: Codable, Sendable {
     /// The seconds that a replica may take to end after SIGTERM.
     private static let maxDrainSeconds = 10.0
 
-    /// Adds findings for what took too long.
-    /// - Parameter maxP99: the limit for 99 % of the outcomes in any ten seconds, in seconds.
+    /// Adds findings for replacements and outcomes that took too long.
+    /// - Parameter maxP99: the limit for the 99th percentile of the latency in any ten-second window, in seconds.
     mutating func checkTimes(maxP99: Double?) {
         func slow(_ subject: String, _ problem: String) {
             findings.append(.init(kind: "slow", subject: subject, problem: problem))

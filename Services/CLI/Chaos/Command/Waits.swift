@@ -5,11 +5,11 @@ import CarameloLanguages
 struct Waits: Codable, Sendable, Equatable {
     /// Single requests that got an outcome, whether they waited or not.
     var bookings = 0
-    /// Those that waited for over a second.
+    /// The bookings that waited for more than one second.
     var over1s = 0
-    /// Those of them that waited for over ten.
+    /// The bookings that waited for more than ten seconds. They are included in ``over1s``.
     var over10s = 0
-    /// In seconds.
+    /// The longest wait, in seconds.
     var longest = 0.0
 
     fileprivate mutating func add(_ other: Waits) {
@@ -19,7 +19,7 @@ struct Waits: Codable, Sendable, Equatable {
         longest = max(longest, other.longest)
     }
 
-    /// Such as `412 of 8,100 bookings waited over 1 s, 3 over 10 s, the longest 12 s`.
+    /// A summary such as `412 of 8,100 bookings waited over 1 s, 3 over 10 s, the longest 12 s`.
     var sentence: String {
         let many = "\(NumberFormat.count(over1s)) of \(NumberFormat.count(bookings, "booking")) waited over 1 s"
         return "\(many), \(NumberFormat.count(over10s)) over 10 s, the longest \(TimeFormat.brief(longest))"
@@ -27,9 +27,9 @@ struct Waits: Codable, Sendable, Equatable {
 }
 
 extension Verdict {
-    /// Counts the waits of the whole run, of each fault in the timeline, and of each kind of fault. Those of a fault
-    /// are of the requests that were due in the seconds that it lasted.
-    /// - Parameter taken: when each request was due and how long its outcome took, in seconds.
+    /// Counts the waits for the whole run, for each fault in the timeline, and for each kind of fault. A request counts
+    /// for a fault if it was due in a second that the fault overlaps.
+    /// - Parameter samples: when each request was due and how long its outcome took, in seconds.
     mutating func recordWaits(_ samples: [(begun: Double, seconds: Double)]) {
         var bySecond: [Int: Waits] = [:]
         for (begun, seconds) in samples {

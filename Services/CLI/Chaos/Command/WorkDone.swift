@@ -1,23 +1,23 @@
 import CarameloChecking
 import CarameloContract
 
-/// How much work the services have been given, and how much of it a listener has seen completed.
+/// A snapshot of how much work the services have been given, and how much completed work the probe has seen.
 struct WorkDone: Sendable {
     enum Kind: String, CaseIterable, Sendable { case bookings, commands }
 
-    /// This many commands of the load contain work of each kind.
+    /// The number of commands of the load that can be assumed to include work of each kind.
     private static let enoughWork = 100
 
     var sent: Int
-    /// Confirmed bookings; and changes and cancellations that took effect.
+    /// The number of confirmed bookings, and the number of changes and cancellations that took effect.
     var completed: [Kind: Int]
 
-    /// The kinds of which nothing was completed since an earlier count.
+    /// The kinds of work that have made no progress since an earlier snapshot.
     func unchanged(since earlier: WorkDone) -> [Kind] {
         Kind.allCases.filter { completed[$0] == earlier.completed[$0] }
     }
 
-    /// The kinds of which nothing was completed since an earlier count, although there was work.
+    /// The kinds of work that have made no progress since an earlier snapshot, although enough commands were sent.
     func stalled(since earlier: WorkDone) -> [Kind] {
         sent - earlier.sent < Self.enoughWork ? [] : unchanged(since: earlier)
     }

@@ -1,9 +1,9 @@
-/// A decided booking, and the rules for one command about it (contract, `booking.change` to `booking.comment`).
+/// Models a decided booking, and applies the contract's rules for changes, comments and cancellations to it.
 struct BookingState: Hashable {
     var status: Outcome.Status
     var details: Details
     var comment: String?
-    /// The airline has cancelled it.
+    /// Whether the booking was cancelled together with its flight.
     var isFlightCancelled = false
     /// The last revision of each field.
     var revisions: [String: Int] = [:]
@@ -19,7 +19,7 @@ struct BookingState: Hashable {
         var superseded: Set<String> = []
     }
 
-    /// Tells why a booking can't move from one flight to another; nil if it can.
+    /// Returns the error code with which a move from one flight to another is refused, or nil if the move is allowed.
     typealias MoveRule = (_ from: String?, _ to: String) -> String?
 
     init(_ booking: Oracle.Booking) {
@@ -32,8 +32,8 @@ struct BookingState: Hashable {
         revisions = booking.revisions
     }
 
-    /// Carries out a change, a comment or a cancellation.
-    /// - Returns: the right answer.
+    /// Applies a change, a comment or a cancellation.
+    /// - Returns: the expected reply.
     mutating func apply(_ command: Command, messageID: String? = nil, _ refusal: MoveRule) -> Reply {
         let position = arrivals.firstIndex { $0.messageID == messageID && $0.command == command } ?? arrivals.count
         let reply = apply(command, messageID, at: position, refusal)
@@ -68,7 +68,8 @@ struct BookingState: Hashable {
         position < arrivals.count && arrivals[position].superseded.contains(field)
     }
 
-    /// Between two changes with revisions, only the revisions tell which is later.
+    /// Marks fields as superseded in the commands that arrived before `position`. If both changes have revisions,
+    /// nothing is marked, because the revisions alone determine which change is later.
     private mutating func supersede(_ fields: [String], before position: Int, revision: Int?) {
         for index in 0..<position {
             if case .change(let earlier) = arrivals[index].command, earlier.revision != nil, revision != nil {
@@ -101,14 +102,15 @@ struct BookingState: Hashable {
     }
 }
 
-/// A change takes effect if it has no revision, or a greater one than is stored.
+/// Whether a change is newer than the stored value. It is, unless both have revisions and the change's revision is not
+/// greater.
 func isNewer(_ revision: Int?, than stored: Int?) -> Bool {
     guard let revision, let stored else { return true }
     return revision > stored
 }
 
 extension Oracle.Booking {
-    /// Takes over the fields that changes have set.
+    /// Updates the booking with the fields that changes have set.
     mutating func correct(to details: Details) {
         let current = BookingState(self).details
         if details.name != current.name { correctedName = details.name }

@@ -1,13 +1,15 @@
-/// Commands that are published on one channel without waiting for answers, and must take effect in that order.
+/// A sequence of commands that are published on one channel without waiting for replies, and must take effect in that
+/// order.
 ///
-/// They are a new request and commands about its booking, or they all set one new flight or destination. No other
-/// command is about that subject.
+/// A chain is either a new request followed by commands about its booking, or a series of changes to one new flight or
+/// destination. No command outside the chain has the same subject.
 package struct Chain: Sendable, Hashable {
+    /// One command of a chain.
     package struct Link: Sendable, Hashable {
         package var command: Command
-        /// The `message_id`, if it has one.
+        /// The `message_id`, or nil if the message has none.
         package var messageID: String?
-        /// The message has a `reply_to`.
+        /// Whether the message has a `reply_to`.
         package var wantsReply: Bool
 
         package init(_ command: Command, messageID: String? = nil, wantsReply: Bool = false) {
@@ -22,7 +24,7 @@ package struct Chain: Sendable, Hashable {
     /// The request id, flight or destination.
     package var subject: String
     package var links: [Link]
-    /// The keys of changes, comments and cancellations end in the publisher's name.
+    /// Whether the routing keys of changes, comments and cancellations end in the publisher's name.
     package var isNamed: Bool
 
     package init(_ subject: String, _ links: [Link], isNamed: Bool = false) {
@@ -34,41 +36,42 @@ package struct Chain: Sendable, Hashable {
     /// The request with which a chain about a booking begins.
     package var request: SentRequest? { if case .request(let request)? = links.first?.command { request } else { nil } }
 
-    /// Whether one link must take effect before another. A cancellation without a name has another queue than changes
-    /// and comments, so it and they may pass each other.
+    /// Whether one link must take effect before another. Without the publisher's name in the routing key, cancellations
+    /// use a different queue from changes and comments, so the two kinds may overtake each other.
     func mustPrecede(_ first: Int, _ second: Int) -> Bool {
         first < second && (isNamed || links[first].isCancellation == links[second].isCancellation)
     }
 }
 
-/// A chain, and what its sender knows of it.
+/// A chain with the confirms and replies that its sender has received.
 package struct SentChain: Sendable {
     package var chain: Chain
-    /// The number of links at its beginning that the broker has confirmed. The others may have arrived or not.
+    /// The number of leading links that the broker has confirmed. The remaining links may or may not have arrived.
     package var confirmed: Int
-    /// The first link that was unconfirmed when a channel was lost. From there on the chain was published again, and
-    /// the copies of the lost channel may arrive at any time.
+    /// The index of the first link that was unconfirmed when a channel was lost. The chain was published again from
+    /// this link on, and the copies sent on the lost channel may arrive at any time.
     package var resentFrom: Int?
-    /// The first answer to each link, by its index.
+    /// The first reply to each link, by the link's index.
     package var replies: [Int: Reply] = [:]
-    /// Nothing was killed or cut off, so the broker has delivered each link once.
+    /// Whether the run had no faults, in which case the broker has delivered each link exactly once.
     package var isUndisturbed = true
 
-    /// A chain that the broker has confirmed.
+    /// Creates a chain that the broker has confirmed completely.
     package init(_ chain: Chain) {
         self.chain = chain
         confirmed = chain.links.count
     }
 
-    /// Every link with a `reply_to` has an answer.
+    /// Whether every link with a `reply_to` has received a reply.
     package var hasAllReplies: Bool { replies.count == chain.links.count(where: \.wantsReply) }
 }
 
-/// What the system shows of a booking, flight or destination after all commands about it.
+/// The observed state of a booking, flight or destination after all commands about it have taken effect.
 package struct Trace: Sendable {
     package var details = Details()
     package var comment: String?
-    /// The booking in each `booking.changed`, in the order of `change`; nil if these events can't be seen.
+    /// The booking's details in each `booking.changed` event, sorted by the field `change`; nil if these events are not
+    /// observable.
     package var changes: [Details]?
     package var fare: Fare?
     /// The schedule, without a revision.

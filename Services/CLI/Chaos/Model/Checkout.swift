@@ -1,18 +1,18 @@
-/// What one customer sent and received while buying seats (contract, "Selling").
+/// The messages that one customer sent and received while buying seats.
 ///
-/// Every step was repeated until it had a reply. Its `period` lasts from the first attempt to the reply, in
-/// nanoseconds of the sender's monotonic clock, so the step took effect at some time within that period.
-/// The flights of checkouts keep their number of seats, and have no other bookings and no cancellations.
+/// Every step was repeated until it had a reply. A step's `period` lasts from the first attempt to the reply, in
+/// nanoseconds of the sender's monotonic clock, so the step took effect at some time within that period. The flights of
+/// checkouts keep their number of seats, and have no other bookings and no cancellations.
 package struct Checkout: Sendable {
     /// A `seats.hold`.
     package struct Hold: Sendable {
-        /// By flight.
+        /// The number of seats to hold, by flight.
         package var seats: [String: Int]
         package var seconds: Int
         package var period: ClosedRange<Int>
         package var reply: HoldReply
         package var repliesToDuplicates: [HoldReply] = []
-        /// The period of its `seats.release`, which was sent after the reply to the hold.
+        /// The period of the `seats.release`, which was sent after the reply to the hold; nil if none was sent.
         package var release: ClosedRange<Int>?
 
         package init(_ seats: [String: Int], seconds: Int, period: ClosedRange<Int>, reply: HoldReply) {
@@ -23,7 +23,7 @@ package struct Checkout: Sendable {
         }
     }
 
-    /// A single request or a group, for at most the held seats. Its command is also among those of the phase.
+    /// A single request or a group, for at most the held seats. The command is also listed in ``Phase/issued``.
     package struct Purchase: Sendable {
         package var requests: [SentRequest]
         package var period: ClosedRange<Int>
@@ -34,7 +34,7 @@ package struct Checkout: Sendable {
         }
     }
 
-    /// Also the `hold_id`.
+    /// The checkout's id, which is also its `hold_id`.
     package var id: String
     /// Nil if the customer books without a hold.
     package var hold: Hold?
@@ -80,7 +80,8 @@ extension Checkout.Hold {
 }
 
 extension Fare {
-    /// With `keep_fare`, only the pet fee is today's.
+    /// The fare that applies with `keep_fare`: the base fare and tax that were paid, and the current pet fee. Without
+    /// `paid`, the fare is unchanged.
     func keeping(_ paid: Amounts?) -> Fare {
         paid.map { Fare(base: $0.base, tax: $0.tax, petTax: petTax) } ?? self
     }

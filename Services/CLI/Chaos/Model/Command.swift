@@ -16,7 +16,7 @@ package enum Command: Sendable, Hashable {
     case comment(String, text: String)
     /// A `destination.set`.
     case set(DestinationChange)
-    /// A `flight.cancel` that moves passengers to other flights, as far as those have seats.
+    /// A `flight.cancel`, which moves passengers to the flights in `moveTo` as long as these have free seats.
     case end(flight: String, moveTo: [String], force: Bool = false)
     /// A `flight.schedule`.
     case schedule(FlightChange)
@@ -49,7 +49,7 @@ package enum Command: Sendable, Hashable {
         }
     }
 
-    /// The booking requests that this command makes or cancels.
+    /// The ids of the booking requests that this command makes, changes, comments on or cancels.
     package var requestIDs: [String] {
         switch self {
         case .request(let request): [request.id]
@@ -66,7 +66,7 @@ package enum Command: Sendable, Hashable {
 /// A `booking.request`, valid or not, with a usable request id.
 package struct SentRequest: Sendable, Hashable {
     package var id: String
-    /// All members but `request_id`, by their names in the message.
+    /// All fields except `request_id`, by their names in the message.
     package var fields: [String: Value]
     /// The amounts of the replaced booking, if the exchange has `keep_fare`.
     package var keptFare: Amounts?
@@ -85,7 +85,7 @@ package struct SentRequest: Sendable, Hashable {
     }
 }
 
-/// A `booking.group` whose requests belong to no other command. Groups with the same id have the same contents here.
+/// A `booking.group` whose requests belong to no other command. The tests never send different groups with the same id.
 package struct SentGroup: Sendable, Hashable {
     package var id: String
     package var requests: [SentRequest]
@@ -101,21 +101,23 @@ package struct SentGroup: Sendable, Hashable {
     }
 }
 
-/// The publishers of the commands, whose reports are compared as well.
+/// The publishers that send the commands. The report of each publisher is checked as well.
 package enum Publishers {
-    /// A real shop with the same name would receive the outcomes of a test, and share its `HOLD_MAX_SEATS`.
+    /// These names must not belong to a real shop, which would receive the test's outcomes and share its
+    /// `HOLD_MAX_SEATS`.
     package static let names = ["caramelo-test-0", "caramelo-test-1"]
 
-    /// Who sends all commands about a request. Those about a group are sent by one publisher.
+    /// The index of the publisher that sends all commands about a request. Only the part of the id before the first dot
+    /// counts, so all requests of a group have the same publisher.
     package static func index(of requestID: String) -> Int {
         requestID.prefix { $0 != "." }.utf8.reduce(0) { $0 + Int($1) } % names.count
     }
 }
 
-/// A valid `booking.record`. Records with the same id have the same contents here.
+/// A valid `booking.record`. The tests never send different records with the same id.
 package struct SentRecord: Sendable, Hashable {
     package var request: SentRequest
-    /// RFC 3339.
+    /// The time of the confirmation, in RFC 3339 format.
     package var confirmedAt: String
     package var amounts: Amounts
 
@@ -163,7 +165,7 @@ package struct DestinationChange: Sendable, Hashable {
 package struct FlightChange: Sendable, Hashable {
     package var flight: String
     package var destination: String
-    /// RFC 3339.
+    /// The departure time, in RFC 3339 format.
     package var departs: String
     package var seats: Int
     package var revision: Int?
@@ -218,7 +220,7 @@ package enum Value: Sendable, Hashable {
         }
     }
 
-    /// Writes text as a JSON string, and escapes only what must be.
+    /// Encodes a text as a JSON string, and escapes only the characters that JSON requires.
     static func quoted(_ text: String) -> String {
         var result = "\""
         for scalar in text.unicodeScalars {
@@ -233,7 +235,7 @@ package enum Value: Sendable, Hashable {
         return result + "\""
     }
 
-    /// Writes one text as a JSON string, and several as an array.
+    /// Encodes a single text as a JSON string, and any other number of texts as an array.
     static func oneOrList(_ texts: [String]) -> String {
         texts.count == 1 ? quoted(texts[0]) : "[" + texts.map(quoted).joined(separator: ", ") + "]"
     }

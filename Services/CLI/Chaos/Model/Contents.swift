@@ -1,19 +1,20 @@
-/// The normalised fields of a `booking.request` (contract, "Commands"); nil where one is invalid.
+/// The normalised fields of a `booking.request`, for deciding requests and recognising duplicates. An invalid field is
+/// nil.
 struct Contents: Sendable, Hashable {
     private(set) var name: String?
     private(set) var age: Int?
     /// Trimmed and in lower case, because that is how addresses are compared.
     private(set) var email: String?
-    /// Compared in NFC, as Swift compares all strings.
+    /// Canonically equivalent spellings are equal, as in every comparison of Swift strings.
     private(set) var destination: String?
     private(set) var hasPet: Bool?
     private(set) var hasPromotion: Bool?
     var flight: String?
-    /// Milliseconds since 1970.
+    /// The deadline, in milliseconds since 1970.
     private(set) var expires: Int?
     private(set) var expectedTotal: Int?
-    /// The invalid fields with their values (null if missing), because two requests that differ there are no
-    /// duplicates.
+    /// The invalid fields with their values (null if missing). The values are kept because requests with different
+    /// invalid values are not duplicates.
     private(set) var invalid: [String: Value] = [:]
 
     init(_ request: SentRequest, _ rules: Rules = Rules()) {
@@ -40,14 +41,14 @@ struct Contents: Sendable, Hashable {
         return same == other
     }
 
-    /// Reads a required field, or one with a default.
+    /// Reads a field that is required unless `otherwise` gives a default, and records an invalid value in ``invalid``.
     private mutating func read<Result>(
         _ field: String, of request: SentRequest, otherwise: Result? = nil, _ rule: (Value) -> Result?
     ) -> Result? {
         let value = request.fields[field] ?? .null
         if value == .null, let otherwise { return otherwise }
         let result = rule(value)
-        // 131.0 and 131 are the same wrong value.
+        // 131.0 and 131 count as the same invalid value.
         if result == nil { invalid[field] = value.integer.map(Value.integer) ?? value }
         return result
     }
@@ -59,13 +60,14 @@ struct Contents: Sendable, Hashable {
         return read(field, of: request, rule)
     }
 
-    /// Reads text of a length in code points, without U+0000.
+    /// Reads a text whose length in code points is within `limits`, and which does not contain U+0000.
     static func text(_ value: Value, _ limits: ClosedRange<Int>) -> String? {
         guard let text = value.text, limits ~= text.unicodeScalars.count else { return nil }
         return text.unicodeScalars.contains("\0") ? nil : text
     }
 
-    /// Reads an address: trimmed at most 254 characters, with one `@` that has text on both sides.
+    /// Reads an e-mail address. After trimming, it must have at most 254 code points, and exactly one `@` with text on
+    /// both sides.
     private static func address(_ value: Value) -> String? {
         guard var scalars = value.text.map({ Array($0.unicodeScalars) }) else { return nil }
         while let last = scalars.last, last.properties.isWhitespace { scalars.removeLast() }

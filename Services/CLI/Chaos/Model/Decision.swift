@@ -1,12 +1,14 @@
-/// The result of a new request, if fares and flights are in a given state.
+/// The expected result of a new request, for one state of the fares and flights.
 enum Decision: Hashable {
     case rejected(String)
-    /// Confirmed at these amounts, or rejected as `flight_full` if it wants a seat.
+    /// The request is confirmed at these amounts. If it wants a seat, it may be rejected as `flight_full` instead.
     case booked(Amounts, wantsSeat: Bool)
-    /// Rejected as `price_changed` with this total, or as `flight_full` if it wants a seat.
+    /// The request is rejected as `price_changed` with this total. If it wants a seat, the reason may be `flight_full`
+    /// instead.
     case priceChanged(Int, wantsSeat: Bool)
 
-    /// Applies the contract's checks in their order. The first that fails is the reason.
+    /// Applies the contract's checks in their specified order. The first check that fails gives the reason for the
+    /// rejection.
     static func of(
         _ contents: Contents, at time: Int, fare: Fare?, flight: ScheduledFlight?, keeping paid: Amounts? = nil
     ) -> Decision {
@@ -29,7 +31,8 @@ enum Decision: Hashable {
         return .booked(amounts, wantsSeat: wantsSeat)
     }
 
-    /// Checks an outcome against this decision. It may or may not be the customer's first booking.
+    /// Whether an outcome is consistent with this decision. A confirmation may or may not be the customer's first
+    /// booking.
     func allows(_ outcome: Outcome, _ rules: Rules) -> Bool {
         switch (self, outcome.status) {
         case (.rejected(let reason), .rejected):
@@ -48,13 +51,14 @@ enum Decision: Hashable {
 }
 
 extension Contents {
-    /// Checks that an outcome repeats the valid fields and leaves the invalid ones out.
+    /// Whether an outcome repeats the valid fields of the request, and omits the invalid fields.
     func isEchoed(by outcome: Outcome) -> Bool {
         let echo = outcome.echo
         let expected = Set(["passenger_name", "passenger_age", "email", "destination", "has_pet", "has_promotion"])
             .subtracting(invalid.keys)
         guard Set(echo.keys) == expected, outcome.problems == Set(invalid.keys) else { return false }
-        // By bytes, because Swift ignores the normal form, which only destinations may change.
+        // Names are compared by bytes, because `==` ignores Unicode normalisation and the services may normalise only
+        // destinations.
         let hasName = echo["passenger_name"]?.text.map { Array($0.utf8) } == name.map { Array($0.utf8) }
         return hasName && echo["passenger_age"] == age.map(Value.integer) && echo["email"]?.text?.lowercased() == email
             && echo["destination"] == destination.map(Value.text) && echo["has_pet"] == hasPet.map(Value.flag)

@@ -36,15 +36,15 @@ package struct Amounts: Sendable, Hashable {
     }
 }
 
-/// A flight as last scheduled.
+/// The current schedule of a flight.
 package struct ScheduledFlight: Sendable, Hashable {
     package var destination: String
-    /// Milliseconds since 1970.
+    /// The departure time, in milliseconds since 1970.
     package var departs: Int
     package var seats: Int
-    /// The last revision, if any had one.
+    /// The latest revision, or nil if no change had a revision.
     package var revision: Int?
-    /// Replaces the base fare of the destination.
+    /// The flight's own base fare, which replaces the destination's base fare.
     package var baseFare: Int?
 
     package init(destination: String, departs: Int, seats: Int, revision: Int? = nil, baseFare: Int? = nil) {
@@ -55,13 +55,13 @@ package struct ScheduledFlight: Sendable, Hashable {
         self.baseFare = baseFare
     }
 
-    /// The flight's fare, given that of its destination.
+    /// The flight's fare, given its destination's fare.
     func fare(_ usual: Fare) -> Fare { Fare(base: baseFare ?? usual.base, tax: usual.tax, petTax: usual.petTax) }
 }
 
-/// A destination as last set.
+/// The current fare of a registered destination.
 package struct KnownDestination: Sendable, Hashable {
     package var fare: Fare
-    /// The last revision, if any had one.
+    /// The latest revision, or nil if no change had a revision.
     package var revision: Int?
 }

@@ -1,4 +1,5 @@
-/// Bounds on the number of seats of one flight that were sold or held. Delays only make the bounds wider.
+/// Computes lower and upper bounds on the number of seats of one flight that were sold or held. Delayed messages only
+/// widen the bounds, so they cannot cause a false finding.
 struct Occupancy {
     private struct Customer {
         let checkout: Checkout
@@ -19,7 +20,8 @@ struct Occupancy {
         }
     }
 
-    /// The most seats that were certainly sold or held at the same time. That number rises only with a reply.
+    /// The largest number of seats that were certainly sold or held at the same time. That number can rise only when a
+    /// reply arrives, so only the times of replies are examined.
     var certainPeak: Int {
         let periods = customers.flatMap { [$0.checkout.hold?.period, $0.checkout.purchase?.period] }
         return periods.compactMap(\.self).map { minimum(at: $0.upperBound) }.max() ?? 0
@@ -43,7 +45,7 @@ struct Occupancy {
         }
     }
 
-    /// A purchase uses the customer's held seats, so those seats count once.
+    /// Counts the seats that are held or sold. A purchase uses the customer's held seats, so these seats count once.
     private func count(isHeld: (Checkout.Hold) -> Bool, isSold: (Checkout.Purchase) -> Bool) -> Int {
         customers.reduce(0) { sum, customer in
             let held = customer.checkout.hold.map(isHeld) == true ? customer.held : 0

@@ -1,8 +1,8 @@
-/// Predicts what the whole system must know and answer after the commands it was sent.
+/// The reference model, which predicts what the system must store and reply after the commands that it was sent.
 ///
-/// It is written from the contract alone and shares no code with the services. Where the contract leaves a result open
-/// (which request gets the last seat, which of two simultaneous bookings is a customer's first), it accepts what the
-/// system published, if some order of the commands leads to it.
+/// The oracle is based on the contract alone and shares no code with the services. The contract leaves some results
+/// open, such as which request gets the last seat, or which of two simultaneous bookings is a customer's first. In
+/// these cases the oracle accepts the published result if some order of the commands leads to it.
 package struct Oracle: Sendable {
     /// A request that must be stored.
     package struct Booking: Sendable, Hashable {
@@ -11,25 +11,26 @@ package struct Oracle: Sendable {
         package let destination: String?
         /// The confirmation or rejection.
         package let decided: Outcome
-        /// It came as a record: it was published to nobody, and brought no points.
+        /// Whether the booking came from a `booking.record`. Such a booking has no published outcome and earns no
+        /// points.
         package var isRecord = false
-        /// A cancellation took effect after the confirmation.
+        /// Whether a cancellation took effect after the confirmation.
         package internal(set) var isCancelled = false
 
-        /// It was cancelled with its flight.
+        /// Whether the booking was cancelled together with its flight.
         var isFlightCancelled = false
-        /// It was cancelled by an exchange.
+        /// Whether the booking was cancelled by an exchange.
         var isExchanged = false
         /// The passenger's name, if it was corrected.
         package internal(set) var correctedName: String?
-        /// The address, if it was corrected. The points stay with the first one.
+        /// The e-mail address, if it was corrected. The points stay with the original address.
         var correctedEmail: String?
         /// The last revision of each field that a change has set.
         var revisions: [String: Int] = [:]
 
         /// The current outcome.
         package var outcome: Outcome { isCancelled ? cancelled : corrected(decided) }
-        /// Its cancellation, if there is one.
+        /// The outcome that a cancellation of this booking must have.
         package var cancelled: Outcome {
             var outcome = decided.cancelled
             if isFlightCancelled { outcome.reason = "flight_cancelled" }
@@ -42,9 +43,10 @@ package struct Oracle: Sendable {
             if let correctedEmail { outcome.echo["email"] = .text(correctedEmail) }
             return outcome
         }
-        /// The booking is confirmed and not cancelled, so it has a seat and counts in every figure.
+        /// Whether the booking is confirmed and not cancelled. Only such a booking has a seat and counts in all
+        /// statistics.
         package var isLive: Bool { decided.status == .confirmed && !isCancelled }
-        /// The points that its price brings.
+        /// The loyalty points that the booking's price earns.
         func earned(by rules: Rules) -> Int { isRecord ? 0 : decided.amounts.map(rules.points) ?? 0 }
     }
 
@@ -56,13 +58,14 @@ package struct Oracle: Sendable {
     package internal(set) var bookings: [String: Booking] = [:]
     /// The bodies that must be among the dead letters.
     package internal(set) var deadLetters: [[UInt8]] = []
-    /// The bodies that may be there too: unconfirmed commands, and those that only some of the possible orders
-    /// refuse.
+    /// The bodies that may also be among the dead letters: unconfirmed commands, and commands that are refused in only
+    /// some of the possible orders.
     package internal(set) var possibleDeadLetters: Set<[UInt8]> = []
-    /// The request id of each customer's first booking, by lower-case address. A cancelled one stays.
+    /// The request id of each customer's first booking, by lower-case e-mail address. Cancelled bookings are not
+    /// removed.
     package internal(set) var firstBookings: [String: String] = [:]
 
-    /// Starts with the destinations of a new database (contract, "Commands"), unless others are given.
+    /// Starts with the destinations of a new database, unless other destinations are given.
     package init(destinations: [String: Fare] = Oracle.firstDestinations, rules: Rules = Rules()) {
         self.rules = rules
         self.destinations = destinations.mapValues { KnownDestination(fare: $0) }
@@ -79,8 +82,8 @@ package struct Oracle: Sendable {
         "Leticia": Fare(base: 41_000_000, tax: 3_280_000, petTax: 6_000_000),
     ]
 
-    /// Takes the commands of a phase into account.
-    /// - Returns: the results that break the rules. If there are any, the state afterwards is a guess.
+    /// Checks the results of a phase, and applies its commands to the oracle's state.
+    /// - Returns: the results that break the rules. If there are any, the oracle's new state is only a guess.
     package mutating func check(_ phase: Phase) -> [Difference] {
         var checker = PhaseChecker(phase, of: self)
         checker.checkAll()
@@ -90,7 +93,7 @@ package struct Oracle: Sendable {
 
     package func seatsTaken(on flight: String) -> Int { seatsTaken(on: [flight])[flight, default: 0] }
 
-    /// Counts the taken seats of several flights; one without any is left out.
+    /// Counts the taken seats of several flights. Flights without taken seats are omitted.
     package func seatsTaken(on flights: Set<String>) -> [String: Int] {
         var taken: [String: Int] = [:]
         for booking in bookings.values where booking.isLive {
@@ -147,7 +150,8 @@ package struct Oracle: Sendable {
             lines[name, default: .init(name)].collected += amounts.total
             lines[name, default: .init(name)].tax += amounts.tax + amounts.petTax
         }
-        // The contract doesn't say how names compare. So they do by code point, as all else that people don't read.
+        // The contract does not specify how names are sorted. The model sorts them by code point, like all other data
+        // that is not meant for people.
         statistics.lines = lines.values.sorted { left, right in
             if left.bookings != right.bookings { return left.bookings > right.bookings }
             return left.destination.unicodeScalars.lexicographicallyPrecedes(right.destination.unicodeScalars)
@@ -160,7 +164,7 @@ package struct Oracle: Sendable {
     }
 
     private func add(_ booking: Booking, to statistics: inout ReportStatistics) {
-        // The points of a first booking stay when it is cancelled.
+        // The bonus points for a first booking are kept when that booking is cancelled.
         if booking.decided.isFirst == true, !booking.isRecord {
             statistics["loyalty_points"] += rules.firstBookingPoints
         }

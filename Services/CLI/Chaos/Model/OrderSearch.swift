@@ -1,27 +1,31 @@
-/// Tries every order in which the links of a chain may have taken effect, and finds those that explain what was seen.
+/// Tries every order in which the links of a chain may have taken effect, and finds the orders that explain the
+/// observations. Such an order is called an explanation.
 struct OrderSearch<State: Hashable> {
     let sent: SentChain
-    /// The state before the chain, but after its request.
+    /// The initial state. If the chain begins with a request, the state includes that request's effect.
     let start: State
-    /// Carries out a link, and returns the right answer; nil if the link would do something that was not seen.
+    /// Applies a link to a state and returns the expected reply, or nil if the link would have an effect that was not
+    /// observed.
     let apply: (inout State, Chain.Link) -> Reply?
-    /// Whether a state is the one that was seen at the end.
+    /// Whether a state matches the observed final state.
     let isFinal: (State) -> Bool
 
-    /// What an explanation must fit, besides the final state and the events.
+    /// What an explanation must be consistent with, in addition to the final state and the events.
     enum Constraint {
         case orderAndReplies, order
-        /// Any order. A link has no effect if it came too early or too late, unless it was answered `ok`.
+        /// Allows any order. A link may also have had no effect because it arrived too early or too late, unless its
+        /// reply was `ok`.
         case effects
     }
 
+    /// A step of the search, with the indices of the links that are still to be applied and that were refused.
     private struct Node: Hashable {
         var state: State
         var remaining: Set<Int>
         var refused: Set<Int> = []
     }
 
-    /// The links that were refused, for each explanation. It is empty if there is none.
+    /// Returns the indices of the refused links for each explanation. The result is empty if there is no explanation.
     func explanations(_ constraint: Constraint) -> Set<Set<Int>> {
         let first = sent.chain.request == nil ? 0 : 1
         var pending = [Node(state: start, remaining: Set(first..<sent.chain.links.count))]
@@ -36,7 +40,8 @@ struct OrderSearch<State: Hashable> {
         return found
     }
 
-    /// Carries out a link if it is its turn, or leaves it out if it may have had no effect.
+    /// The nodes that follow from applying a link, or from skipping it if it may have had no effect. There are none
+    /// while an earlier link must still be applied first.
     private func steps(from node: Node, by index: Int, _ constraint: Constraint) -> [Node] {
         if constraint != .effects, node.remaining.contains(where: { sent.chain.mustPrecede($0, index) }) { return [] }
         var next = node
@@ -50,7 +55,8 @@ struct OrderSearch<State: Hashable> {
         return leftOut + [next]
     }
 
-    /// Carries out one copy from a lost channel. It comes after the links that were confirmed before the loss.
+    /// The nodes that follow from applying one copy that was sent on a lost channel. Such a copy arrives after the
+    /// links that were confirmed before the channel was lost.
     private func lateCopies(from node: Node, _ constraint: Constraint) -> [Node] {
         guard let first = sent.resentFrom else { return [] }
         return sent.chain.links.indices.dropFirst(first).compactMap { index in
@@ -61,7 +67,8 @@ struct OrderSearch<State: Hashable> {
         }
     }
 
-    /// Answers are best effort. After a fault the first one that arrives may be to a second delivery.
+    /// Replies are best effort, so a missing reply is allowed. After a fault, the first reply that arrives may belong
+    /// to a redelivery.
     private func isAllowed(_ reply: Reply?, insteadOf expected: Reply) -> Bool {
         guard let reply, reply != expected, sent.resentFrom == nil else { return true }
         return !sent.isUndisturbed && reply != .refused("not_found")

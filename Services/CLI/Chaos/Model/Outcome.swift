@@ -1,4 +1,4 @@
-/// The answer to a command, sent to its `reply_to`.
+/// The reply to a command, sent to its `reply_to`.
 package enum Reply: Sendable, Hashable {
     /// `{"ok": true}`
     case done
@@ -27,7 +27,7 @@ package struct Outcome: Sendable, Hashable {
     package var problems: Set<String> = []
     /// The fields copied from the request, by name.
     package var echo: [String: Value] = [:]
-    /// Nil when rejected, as are the next two.
+    /// Nil for a rejection, as are ``points`` and ``isFirst``.
     package var amounts: Amounts?
     /// `loyalty_points`
     package var points: Int?
@@ -38,7 +38,7 @@ package struct Outcome: Sendable, Hashable {
 
     package init(_ status: Status) { self.status = status }
 
-    /// The cancellation of this confirmation: all other fields stay the same.
+    /// The cancellation that corresponds to this confirmation. Only the status differs.
     package var cancelled: Outcome {
         var outcome = self
         outcome.status = .cancelled

@@ -1,5 +1,6 @@
 extension PhaseChecker {
-    /// Checks all messages with one request id: the first to arrive is the request, the others are duplicates of it.
+    /// Checks all requests with one request id. The first request to arrive is decided. Each later request is either a
+    /// duplicate of it, or is refused for reusing the id.
     mutating func checkRequests(_ copies: [(SentRequest, IssuedCommand)], of id: String) {
         if let stored = before.bookings[id] {
             for (request, issued) in copies {
@@ -14,12 +15,12 @@ extension PhaseChecker {
             if copies.contains(where: \.1.isAcknowledged) { report(id, "has no outcome", .lost) }
             return
         }
-        // If contents differ, any of them may have been first.
+        // If the requests have different contents, any of them may have arrived first.
         let candidates = Set(copies.map { Contents($0.0, before.rules) })
         let winners = candidates.filter { contents in
             contents.isEchoed(by: decided) && decisions(contents).contains { $0.allows(decided, before.rules) }
         }
-        // Outcomes don't have every field. If several contents fit, the answers tell which was first.
+        // Outcomes do not contain every field, so several candidates may match. The replies then show which was first.
         func isRefused(_ contents: Contents) -> Bool {
             copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply == .refused("request_id_reused") }
         }
@@ -30,7 +31,7 @@ extension PhaseChecker {
         guard let winner = likely ?? winners.first else {
             let allowed = candidates.map { "\(decisions($0)) for \($0)" }.joined(separator: "; or ")
             report(id, "became \(decided); allowed: \(allowed)")
-            // Accepted nevertheless, so that one error isn't reported again for every figure.
+            // The outcome is stored anyway, so that this error is not reported again for every statistic.
             after.bookings[id] = candidates.first.map { makeBooking($0, decided) }
             return
         }
@@ -42,7 +43,7 @@ extension PhaseChecker {
             checkReply(issued, id, allowed: isDuplicate ? replies : [.refused("request_id_reused")])
             if issued.wantsReply { continue }
             if winners.count > 1, winners.contains(Contents(request, before.rules)) {
-                // It isn't sure which of them was first.
+                // It is unknown which of the matching requests arrived first.
                 after.possibleDeadLetters.insert(request.body)
             } else if !isDuplicate {
                 expectDeadLetter(request.body, issued)
@@ -50,6 +51,7 @@ extension PhaseChecker {
         }
     }
 
+    /// Creates the oracle's entry for a decided request.
     func makeBooking(_ contents: Contents, _ decided: Outcome) -> Oracle.Booking {
         let fares = contents.destination.map(faresInForce) ?? [nil]
         let isKnown = decided.reason != "unknown_destination" && fares != [nil]
@@ -57,7 +59,7 @@ extension PhaseChecker {
             contents: contents, destination: isKnown ? contents.destination : nil, decided: decided)
     }
 
-    /// The possible answers about a booking: its outcome before this phase, or after it.
+    /// The allowed replies to a duplicate request: the booking's current outcome, or its cancellation in this phase.
     private func allowedReplies(_ booking: Oracle.Booking, _ id: String) -> Set<Reply> {
         var replies: Set<Reply> = [.outcome(booking.outcome)]
         if let cancelled = phase.outcomes[id]?.cancelled { replies.insert(.outcome(cancelled)) }
@@ -82,7 +84,7 @@ extension PhaseChecker {
         return decisions
     }
 
-    /// Checks all records with one request id: it is stored as it was, once.
+    /// Checks all records with one request id. The record must be stored exactly once, with its original values.
     mutating func checkRecords(_ copies: [(SentRecord, IssuedCommand)], of id: String) {
         for (_, issued) in copies { checkReply(issued, id, allowed: [.done]) }
         guard before.bookings[id] == nil, let record = copies.first?.0 else { return }
@@ -143,7 +145,7 @@ extension PhaseChecker {
         } else if copies.contains(where: { mustTakeEffect($0.1) }) {
             report(id, "was not cancelled", .lost)
         } else {
-            // One that came before its request and has no `reply_to` becomes a dead letter.
+            // A cancellation without a `reply_to` becomes a dead letter if it arrives before its request.
             for (_, issued) in copies where !issued.wantsReply { expectDeadLetter(body, issued) }
         }
         let isRefused = copies.allSatisfy { $0.1.reply == .refused("not_found") && !$0.1.isRepeated }

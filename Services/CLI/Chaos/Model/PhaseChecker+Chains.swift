@@ -1,5 +1,5 @@
 extension PhaseChecker {
-    /// Checks that the links of a chain took effect in their order. Its request must have been judged.
+    /// Checks that the links of a chain took effect in order. The chain's request must have been checked already.
     mutating func checkChain(_ sent: SentChain) {
         let trace = phase.traces[sent.chain.subject] ?? Trace()
         switch sent.chain.links.first?.command {
@@ -9,7 +9,7 @@ extension PhaseChecker {
         }
     }
 
-    /// A booking, and how many of its changes have been announced.
+    /// The state of the search: the booking, and the number of its `booking.changed` events that are accounted for.
     private struct Progress: Hashable {
         var booking: BookingState
         var published = 0
@@ -17,11 +17,11 @@ extension PhaseChecker {
 
     private mutating func checkBookingChain(_ sent: SentChain, _ trace: Trace) {
         let id = sent.chain.subject
-        // A request that is lost has been reported.
+        // A lost request has been reported already.
         guard let booking = after.bookings[id] else { return allowDeadLetters(sent.chain.links[...]) }
         let isCancelled = phase.outcomes[id]?.cancelled != nil
         let isConfirmed = booking.decided.status == .confirmed
-        // Without an id nobody can tell a redelivered change from a new one, so it may be announced again.
+        // Without a message id, a redelivered change looks like a new change, so its event may be published again.
         let mayRepeat = !sent.isUndisturbed && sent.chain.links.contains { $0.messageID == nil }
         let changes = mayRepeat ? nil : trace.changes
         let refusal = moveRule(to: booking.contents.destination)
@@ -44,7 +44,8 @@ extension PhaseChecker {
             report(id, "is \(trace.details), but its last change was announced as \(last)", .lost)
         }
         guard isConfirmed else { return }
-        // Also if it is wrong, so that one error isn't reported again for every figure.
+        // The observed state is adopted even if it is wrong, so that one error is not reported again for every
+        // statistic.
         after.bookings[id]?.correct(to: trace.details)
         after.bookings[id]?.isCancelled = isCancelled
     }
@@ -85,8 +86,8 @@ extension PhaseChecker {
         after.flights[sent.chain.subject] = trace.flight
     }
 
-    /// Reports a chain that no allowed order explains, and expects the refused links without a `reply_to` as dead
-    /// letters.
+    /// Reports a finding if no allowed order explains the chain. Otherwise, expects a dead letter for each refused link
+    /// that has no `reply_to`.
     private mutating func checkExplanations<State>(_ search: OrderSearch<State>, seen: String) {
         let sent = search.sent
         let links = sent.chain.links
@@ -103,7 +104,7 @@ extension PhaseChecker {
         let confirmedCount = min(sent.confirmed, sent.resentFrom ?? .max)
         allowDeadLetters(links[confirmedCount...])
         for (index, link) in links.enumerated().prefix(confirmedCount) where !link.wantsReply {
-            // The cancellation of a rejected booking has nothing left to do.
+            // Cancelling a rejected booking leaves nothing to do, so it causes no dead letter.
             if case .cancel = link.command { continue }
             let refusals = explanations.count { $0.contains(index) }
             if refusals == explanations.count {
@@ -123,14 +124,16 @@ extension PhaseChecker {
 }
 
 extension Chain.Link {
-    /// The result of a revision that is not new. The stored revision with other values needs a reply or a dead letter.
+    /// The expected result of a change whose revision is not new.
+    /// - Parameter isConflict: the change reuses the stored revision with different values. Without a `reply_to`, such
+    ///   a change is refused, and so becomes a dead letter.
     fileprivate func outdated(isConflict: Bool) -> Reply {
         isConflict && !wantsReply ? .refused("revision_reused") : .superseded
     }
 }
 
 extension SentChain: CustomStringConvertible {
-    /// The links with their answers, for a finding.
+    /// The links with their replies, for the text of a finding.
     package var description: String {
         let links = chain.links.enumerated().map { index, link in
             let what =

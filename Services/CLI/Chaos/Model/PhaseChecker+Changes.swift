@@ -20,8 +20,8 @@ extension PhaseChecker {
         after.destinations[destination] = KnownDestination(fare: last.fare, revision: latest ?? stored?.revision)
     }
 
-    /// Checks all changes of one flight. Some results depend on the taken seats, which aren't known yet. Those answers
-    /// are accepted here if they are possible at all, and ``checkSeats(_:_:)`` checks them again.
+    /// Checks all changes of one flight. Some replies depend on the number of taken seats, which is not known yet.
+    /// These replies are accepted here if they are possible at all, and ``checkSeats(_:_:)`` checks them again.
     mutating func checkFlightChanges(_ all: [(FlightChange, IssuedCommand)], of flight: String) {
         for (change, issued) in all where !change.isValid { refuse(issued, flight, change.body) }
         let changes = all.filter { $0.0.isValid }
@@ -49,7 +49,7 @@ extension PhaseChecker {
                 allowed.remove(.done)
                 allowed.insert(.refused("flight_departed"))
             }
-            // If several reasons apply, the contract doesn't say which one is given.
+            // If several reasons for a refusal apply, the contract allows any of them.
             if possibleFares.contains(nil) { allowed.insert(.refused("unknown_destination")) }
             checkReply(issued, flight, allowed: allowed)
             let mayBeAccepted = issued.reply.map { $0 == .done || $0 == .superseded } ?? true
@@ -64,17 +64,17 @@ extension PhaseChecker {
         if let last = states.max(by: { $0.revision ?? -1 < $1.revision ?? -1 }) { after.flights[flight] = last }
     }
 
-    /// Only revisions tell which of several simultaneous changes is the last.
+    /// Reports concurrent changes without distinct revisions, because only revisions determine which change wins.
     private mutating func checkRevisions(_ subject: String, _ revisions: [Int?]) {
         if revisions.count > 1, Set(revisions.compactMap(\.self)).count < revisions.count {
             report(subject, "can't be checked: concurrent changes without distinct revisions")
         }
     }
 
-    /// Checks that no flight is overbooked, and that none turned passengers away while it had free seats.
+    /// Checks that no flight is overbooked, and that no flight rejected passengers while it had free seats.
     mutating func checkSeats(_ changes: CommandsBySubject<String, FlightChange>, _ requests: some Collection<String>) {
         var booked: [String: Int] = [:]
-        // The most seats that a rejected request or group wanted.
+        // For each flight, the largest number of seats that a request or group wanted when it was rejected as full.
         var full: [String: Int] = [:]
         for id in requests where before.bookings[id] == nil {
             guard let booking = after.bookings[id], let flight = booking.contents.flight else { continue }
@@ -83,7 +83,7 @@ extension PhaseChecker {
                 full[flight] = max(full[flight, default: 0], 1 + companionsOnFlight[id, default: 0])
             }
         }
-        // Held seats also fill a flight. `checkCheckouts` checks those rejections.
+        // Held seats also fill a flight, so `checkCheckouts` checks the rejections on flights with holds.
         for flight in phase.checkouts.compactMap(\.hold).flatMap(\.seats.keys) { full[flight] = nil }
         let flights = Set(booked.keys).union(full.keys).union(changes.all.keys)
         let takenBefore = before.seatsTaken(on: flights)
@@ -91,7 +91,8 @@ extension PhaseChecker {
         for flight in flights {
             let lowest = schedulesInForce(flight).compactMap { $0?.seats }.min() ?? 0
             let last = takenAfter[flight, default: 0]
-            // The most seats were taken if all bookings came before all cancellations, the fewest the other way round.
+            // The number of taken seats was highest if all bookings preceded all cancellations, and lowest in the
+            // opposite order.
             let maxTaken = takenBefore[flight, default: 0] + booked[flight, default: 0]
             let minTaken = last - booked[flight, default: 0]
             if let final = after.flights[flight], last > final.seats {

@@ -1,5 +1,6 @@
 extension PhaseChecker {
-    /// Checks the rules for holds and firm prices. The requests of the checkouts have been judged like all others.
+    /// Checks the rules for holds and firm prices. The requests of the checkouts have already been checked like all
+    /// other requests.
     mutating func checkCheckouts() {
         var byFlight: [String: [Checkout]] = [:]
         for checkout in phase.checkouts {
@@ -65,7 +66,8 @@ extension PhaseChecker {
         }
     }
 
-    /// With a valid hold, the only reason for a rejection is that a request expects another price than the held price.
+    /// Checks a purchase with a valid hold. It may be rejected only if a request expects a price other than the held
+    /// price.
     private mutating func checkPurchase(_ purchase: Checkout.Purchase, atHeld fares: [String: Fare]) {
         let held = purchase.requests.map { request in request.flight.flatMap { fares[$0] }.map(request.amounts) }
         let withWrongPrice = zip(purchase.requests, held).filter { request, amounts in

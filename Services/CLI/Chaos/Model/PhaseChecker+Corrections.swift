@@ -1,6 +1,6 @@
 extension PhaseChecker {
-    /// Checks a change or a comment outside a chain. It has one right result if it is alone in its phase. Of several in
-    /// flight, the caller compares what is stored at the end.
+    /// Checks a change or a comment that is not part of a chain. If it is the only command of its phase, it has exactly
+    /// one correct result. Otherwise the observed state is adopted, and the caller must check that state.
     mutating func checkCorrection(_ issued: IssuedCommand, about id: String) {
         guard phase.issued.count == 1 else {
             if let details = phase.traces[id]?.details { after.bookings[id]?.correct(to: details) }
@@ -17,7 +17,8 @@ extension PhaseChecker {
         if case .refused = expected, !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
     }
 
-    /// The rule for moves of a booking to a destination, between flights that this phase doesn't change or fill.
+    /// The rule for moving a booking to another flight to the same destination. It is valid only for flights that this
+    /// phase does not change or fill.
     func moveRule(to destination: String?) -> BookingState.MoveRule {
         { [before, now = phase.begins] from, to in
             if let from, let present = before.flights[from], present.departs <= now { return "flight_departed" }
@@ -25,7 +26,8 @@ extension PhaseChecker {
             if before.cancelledFlights.contains(to) { return "flight_cancelled" }
             if flight.destination != destination { return "wrong_destination" }
             if flight.departs <= now { return "flight_departed" }
-            // Counting takes long, and most flights have more seats than there are bookings.
+            // Counting the taken seats is slow, and is unnecessary if the flight has more seats than there are
+            // bookings.
             let isFull = flight.seats <= before.bookings.count && before.seatsTaken(on: to) >= flight.seats
             return isFull ? "flight_full" : nil
         }

@@ -1,5 +1,5 @@
 extension PhaseChecker {
-    /// Checks the answer to a `flight.cancel`, and notes that the flight has ended unless it must be refused.
+    /// Checks the reply to a `flight.cancel`, and records the cancellation unless it must be refused.
     mutating func checkFlightCancellation(
         _ issued: IssuedCommand, of flight: String, moveTo alternatives: [String], isForced: Bool
     ) {
@@ -13,9 +13,9 @@ extension PhaseChecker {
         if !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
     }
 
-    /// Checks that each passenger of a cancelled flight has one seat on another flight or one cancellation, that
-    /// families stay together, and that each party got the first flight with room. The passengers must be booked by a
-    /// request alone, and the other flights must be empty.
+    /// Checks that each passenger of a cancelled flight was either moved or cancelled, that families stayed together,
+    /// and that each party got the first alternative with enough seats. The passengers must have been booked by single
+    /// requests, and the alternative flights must be empty.
     mutating func checkCancelledFlights() {
         if flightAlternatives.isEmpty { return }
         var passengers: [String: [String: Oracle.Booking]] = [:]
@@ -24,14 +24,15 @@ extension PhaseChecker {
             passengers[flight, default: [:]][id] = booking
         }
         for (flight, alternatives) in flightAlternatives {
-            // A cancelled flight has no seats, so that services before 0.3 take no bookings for it either.
+            // A cancelled flight is set to zero seats, so that services before 0.3 also refuse bookings for it.
             after.flights[flight]?.seats = 0
             after.cancelledFlights.insert(flight)
             checkMoves(of: parties(of: passengers[flight] ?? [:]), from: flight, to: alternatives)
         }
     }
 
-    /// The request ids that move together: all under one address if one is a child's, and otherwise each by itself.
+    /// Divides the request ids into parties that move together. Up to nine passengers with the same e-mail address are
+    /// one party if they include a child. Every other passenger moves alone.
     private func parties(of passengers: [String: Oracle.Booking]) -> [[String]] {
         Dictionary(grouping: passengers) { $0.value.contents.email }.values.flatMap { family in
             let hasChild = family.contains { ($0.value.contents.age ?? .max) < before.rules.infantsBelow }
@@ -41,10 +42,12 @@ extension PhaseChecker {
 
     private mutating func checkMoves(of parties: [[String]], from flight: String, to alternatives: [String]) {
         var free = alternatives.map { after.flights[$0]?.seats ?? 0 }
-        // Each party with the position of its new flight. A cancelled party is behind the last flight.
+        // Each party with the index of its new flight in `alternatives`. The index of a cancelled party is
+        // `alternatives.count`.
         var placements: [(party: [String], position: Int)] = []
         for party in parties {
-            // A rejected one came after the end, or was pending and counted with its party.
+            // A rejected request either arrived after the flight was cancelled, or was pending and counted with its
+            // party.
             let live = party.filter { after.bookings[$0]?.isLive == true }
             let positions = live.map { id in
                 if phase.outcomes[id]?.cancelled != nil { return alternatives.count }
@@ -55,7 +58,7 @@ extension PhaseChecker {
                 if position < alternatives.count { free[position] -= 1 }
             }
             if let last = positions.max() { placements.append((party, last)) }
-            // A child that came after the end can't have kept the others together.
+            // A family with a rejected member is exempt: a child who arrived too late cannot have kept it together.
             if Set(positions).count > 1, live.count == party.count {
                 report(flight, "the family \(party.sorted()) was separated")
             }
@@ -73,7 +76,7 @@ extension PhaseChecker {
         }
     }
 
-    /// Takes over that a passenger was moved or cancelled.
+    /// Records in the oracle that a passenger was moved or cancelled, and checks the cancellation's outcome.
     private mutating func recordMove(_ id: String, movingTo alternative: String?) {
         guard let observed = phase.outcomes[id]?.cancelled else {
             after.bookings[id]?.contents.flight = alternative

@@ -1,5 +1,5 @@
 extension PhaseChecker {
-    /// Checks all copies of a group: it is booked as a whole or not at all, once.
+    /// Checks all copies of a group. The group must be booked exactly once, and either completely or not at all.
     mutating func checkGroup(_ copies: [(SentGroup, IssuedCommand)], of id: String) {
         for (_, issued) in copies { checkReply(issued, id, allowed: [.done]) }
         guard let group = copies.first?.0, group.requests.allSatisfy({ before.bookings[$0.id] == nil }) else { return }

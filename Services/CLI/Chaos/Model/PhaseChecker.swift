@@ -1,17 +1,22 @@
-/// Checks one phase. Commands in flight together can arrive in any order, so it collects every state that was possible.
+/// Checks the results of one phase, and computes the oracle's next state.
+///
+/// Commands that are in flight together can arrive in any order, so the checker collects every state that was possible
+/// during the phase.
 struct PhaseChecker {
     let phase: Phase
+    /// The oracle's state before the phase.
     let before: Oracle
+    /// The oracle's state with the commands that have been checked so far.
     var after: Oracle
     private(set) var differences: [Difference] = []
 
-    /// The fares that may have been in force; nil if the destination may have been unknown.
+    /// The fares that each destination may have had. A nil element means that the destination may have been unknown.
     var fares: [String: Set<Fare?>] = [:]
-    /// The schedules that may have been in force; nil if the flight may have been unknown.
+    /// The schedules that each flight may have had. A nil element means that the flight may have been unknown.
     var schedules: [String: Set<ScheduledFlight?>] = [:]
-    /// How many others of its group want a seat on the same flight, by request id.
+    /// For each request id, the number of other requests in its group that want a seat on the same flight.
     var companionsOnFlight: [String: Int] = [:]
-    /// Where the passengers of each cancelled flight go, as far as there are seats.
+    /// For each flight that is cancelled in this phase, the flights to which its passengers move while seats are free.
     var flightAlternatives: [String: [String]] = [:]
 
     init(_ phase: Phase, of oracle: Oracle) {
@@ -20,8 +25,8 @@ struct PhaseChecker {
         after = oracle
     }
 
-    /// Checks destinations and flights first, because bookings depend on them, and seats last, because they depend on
-    /// bookings.
+    /// Checks destinations and flights first, because bookings depend on them. Seats are checked after the bookings
+    /// that take them.
     mutating func checkAll() {
         var destinations = CommandsBySubject<String, DestinationChange>()
         var flights = CommandsBySubject<String, FlightChange>()
@@ -68,19 +73,20 @@ struct PhaseChecker {
         differences.append(Difference(subject, problem, kind))
     }
 
-    /// Expects a dead letter. An unconfirmed command may also have been lost before it could become one.
+    /// Expects a command to become a dead letter. For an unconfirmed command, which may never have arrived, the dead
+    /// letter is optional.
     mutating func expectDeadLetter(_ body: [UInt8], _ issued: IssuedCommand) {
         if issued.isAcknowledged { after.deadLetters.append(body) } else { after.possibleDeadLetters.insert(body) }
     }
 
-    /// Checks an answer. None is required, because answers are best effort.
+    /// Checks that a reply is among the allowed replies. A missing reply is accepted, because replies are best effort.
     mutating func checkReply(_ issued: IssuedCommand, _ subject: String, allowed: Set<Reply>) {
         if let reply = issued.reply, !allowed.contains(reply) {
             report(subject, "answered \(reply) to \(issued.command); allowed: \(allowed)")
         }
     }
 
-    /// Expects that an invalid command is refused, or becomes a dead letter if it can't be answered.
+    /// Expects an invalid command to be refused, or to become a dead letter if it has no `reply_to`.
     mutating func refuse(_ issued: IssuedCommand, _ subject: String, _ body: [UInt8]) {
         checkReply(issued, subject, allowed: [.refused("invalid_request")])
         if !issued.wantsReply { expectDeadLetter(body, issued) }
@@ -98,7 +104,7 @@ struct PhaseChecker {
 }
 
 extension SentChain {
-    /// Its request, which is judged like any other.
+    /// The chain's request, which is checked like any other request.
     fileprivate var issuedRequest: IssuedCommand? {
         guard let request = chain.request else { return nil }
         var issued = IssuedCommand(.request(request))
@@ -107,7 +113,7 @@ extension SentChain {
     }
 }
 
-/// The commands of a phase, grouped by destination, flight or request.
+/// The commands of one type in a phase, grouped by destination, flight, group id or request id.
 struct CommandsBySubject<Key: Hashable, Element> {
     private(set) var all: [Key: [(Element, IssuedCommand)]] = [:]
 

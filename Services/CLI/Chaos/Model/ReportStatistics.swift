@@ -1,6 +1,6 @@
-/// The answer to `query.report`, with amounts in minor units.
+/// The reply to `query.report` in a form that the oracle can compute and compare. Amounts are in minor units.
 package struct ReportStatistics: Sendable, Equatable {
-    /// The figures of one destination.
+    /// The statistics of one destination.
     package struct Line: Sendable, Equatable {
         package var destination: String
         package var bookings: Int
@@ -16,8 +16,8 @@ package struct ReportStatistics: Sendable, Equatable {
         }
     }
 
-    /// The plain numbers by their names in the message; `candies` is the count and `candy_cost` the cost of the
-    /// candies.
+    /// The counts and sums, by their names in the message. The message's `candies` object appears as `candies` (the
+    /// count) and `candy_cost`.
     package var counts: [String: Int]
     /// `customers`; nil in a filtered report.
     package var customers: Int?
@@ -25,7 +25,8 @@ package struct ReportStatistics: Sendable, Equatable {
     package var preferred: String?
     /// The destinations that have bookings, in the contract's order.
     package var lines: [Line]
-    /// The rejections by reason. Releases up to 0.3 report none, and what they have counted is `unknown`.
+    /// The number of rejections by reason. Releases up to 0.3 report no reasons, and the rejections that they counted
+    /// have the reason `unknown`.
     package var rejections: [String: Int] = [:]
 
     /// The keys of ``counts``.
@@ -47,8 +48,8 @@ package struct ReportStatistics: Sendable, Equatable {
         set { counts[name] = newValue }
     }
 
-    /// Lists what differs from the right figures.
-    /// - Parameter subject: names the report in the differences.
+    /// Lists the differences from the correct statistics.
+    /// - Parameter subject: the report's name in the differences.
     package func differences(from correct: ReportStatistics, subject: String = "report") -> [Difference] {
         var found: [Difference] = []
         for name in Self.names where self[name] != correct[name] {
@@ -76,7 +77,8 @@ package struct ReportStatistics: Sendable, Equatable {
 // MARK: Reports taken while bookings are in progress
 
 extension ReportStatistics {
-    /// Lists what no report may show at any moment: negative figures, or a part of an event without the rest.
+    /// Lists the inconsistencies that a report must never show, even while bookings are in progress: negative values,
+    /// and events that are only partly counted.
     /// - Parameter fare: the fare of the report's only destination, if it never changed. The sums then follow exactly
     ///   from the counts.
     package func contradictions(_ rules: Rules, fare: Fare? = nil) -> [String] {
@@ -111,7 +113,7 @@ extension ReportStatistics {
         return problems
     }
 
-    /// Lists the counts that are lower in a later report although they can only grow.
+    /// Lists the counts that can only grow, but are lower in a later report.
     package func contradictions(later: ReportStatistics) -> [String] {
         func decrease(_ name: String, _ count: (ReportStatistics) -> Int) -> String? {
             count(later) < count(self) ? "\(name) went from \(count(self)) to \(count(later))" : nil

@@ -1,4 +1,4 @@
-/// The settings that figures depend on, with their defaults, and constants of the contract.
+/// The settings and the contract's constants that the expected results depend on. Settings have their default values.
 package struct Rules: Sendable {
     /// `LOYALTY_POINT_AMOUNT`, in minor units.
     package var pointAmount: Int
@@ -37,7 +37,7 @@ extension Rules {
             guard let total = outcome.amounts?.total, let points = outcome.points else { continue }
             let earned = points - (outcome.isFirst == true ? firstBookingPoints : 0)
             guard earned >= 0 else { continue }
-            // The amounts with which this total earns these points.
+            // The range of values of `pointAmount` for which this total earns these points.
             let (lowest, highest) = (total / (earned + 1) + 1, earned == 0 ? .max : total / earned)
             if lowest <= highest { bookings[lowest...highest, default: 0] += 1 }
         }

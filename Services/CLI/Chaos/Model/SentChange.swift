@@ -21,7 +21,7 @@ package struct Details: Sendable, Hashable, CustomStringConvertible {
 /// A valid `booking.change`.
 package struct SentChange: Sendable, Hashable {
     package var id: String
-    /// Nil fields are left out.
+    /// The new values. Fields that are nil are omitted from the message.
     package var details: Details
     package var revision: Int?
 

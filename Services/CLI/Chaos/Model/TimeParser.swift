@@ -1,4 +1,4 @@
-/// Reads times as they are written in messages.
+/// Parses the times in messages, independently of the services' parser.
 package enum TimeParser {
     /// Converts an RFC 3339 time to milliseconds since 1970; nil for anything else.
     package static func milliseconds(_ text: String) -> Int? {
@@ -26,7 +26,8 @@ package enum TimeParser {
         return (minutes * 60 + second) * 1000 + number(fraction.prefix(3))
     }
 
-    /// The days from 1970 to the first of a month, counted one by one: slow, and hard to get wrong.
+    /// The number of days from 1970-01-01 to the first day of a month. It adds up the years and months one by one,
+    /// which is slow but easy to verify.
     private static func days(before year: Int, _ month: Int) -> Int {
         let years = min(1970, year)..<max(1970, year)
         let ofYears = years.reduce(0) { $0 + (length(of: 2, in: $1) == 29 ? 366 : 365) }

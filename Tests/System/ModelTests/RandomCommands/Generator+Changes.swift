@@ -16,7 +16,7 @@ extension Generator {
         return random.one(of: some { !$0.isLive }).map { [.ask(.cancel($0))] } ?? []
     }
 
-    /// Cancels a request just before it is sent, together with it, or right behind it on the same channel.
+    /// Cancels a request just before it is sent, at the same time, or directly after it on the same channel.
     mutating func race(_ given: SentRequest? = nil) -> Scenario {
         let request = given ?? request()
         remember(request)
@@ -71,7 +71,7 @@ extension Generator {
         }
     }
 
-    /// Makes a command that becomes a dead letter, or is refused if it can be answered.
+    /// Generates a command that becomes a dead letter, or is refused if it has a `reply_to`.
     mutating func unreadable() -> Scenario {
         let number = next()
         let wrong: [Command] = [

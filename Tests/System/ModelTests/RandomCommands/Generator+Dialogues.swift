@@ -3,8 +3,8 @@ import CarameloModel
 import CarameloRandom
 
 extension Generator {
-    /// Makes commands that wait for each other's answers. They have a destination, a flight and a customer of their
-    /// own.
+    /// Generates commands of which each waits for the previous reply. They have their own destination, flight and
+    /// customer.
     mutating func dialogue() -> Scenario {
         let number = next()
         func booking(_ name: String, to destination: String, _ more: [String: Value] = [:]) -> SentRequest {
@@ -69,7 +69,8 @@ extension Generator {
         ])
     }
 
-    /// Lets a flight leave with a passenger, who can't move then. Only force cancels it.
+    /// Lets a flight depart with a passenger, who can then no longer move. The flight can only be cancelled with
+    /// `force`.
     private func departure(of flight: String, to destination: String, with request: SentRequest) -> Scenario {
         let other = "\(flight)-other"
         func schedule(_ flight: String, departs: String = Self.future, seats: Int, _ revision: Int) -> Command {

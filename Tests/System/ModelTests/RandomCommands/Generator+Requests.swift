@@ -28,13 +28,13 @@ extension Generator {
         case 3: change(["flight_id": "X\(next())"])
         case 4: change(["destination": "Cali", "flight_id": "R1"])
         case 5: change(["destination": "Cartagena", "flight_id": "D1"])
-        // Several errors at once, of which only the first in the contract's order is the reason.
+        // The request has several errors. The first error in the contract's order must be the reason.
         default: change(["expires_at": "2020-01-01T00:00:00Z", "destination": "Nowhere", "flight_id": "D1"])
         }
         return request
     }
 
-    /// Publishes a request, with or without asking for an answer.
+    /// Publishes a request, with or without a `reply_to`.
     mutating func submit(_ request: SentRequest) -> Scenario {
         remember(request)
         return random.happens(10) ? .ask(.request(request)) : .send([.request(request)])
@@ -52,7 +52,7 @@ extension Generator {
         }
     }
 
-    /// Brings in a few bookings of another system, some of them twice.
+    /// Imports a few bookings of a previous system, some of them twice.
     mutating func records() -> [Scenario] {
         (0..<random.number(1...4)).map { _ in
             let destination = random.one(of: Self.changing + [Self.past]) ?? ""
@@ -86,7 +86,7 @@ extension Generator {
         }
     }
 
-    // MARK: Twins
+    // MARK: Duplicates
 
     /// Sends a new request two or three times at once.
     mutating func duplicates() -> [Scenario] {
@@ -99,7 +99,7 @@ extension Generator {
         }
     }
 
-    /// Sends an earlier request again, with the same contents or others.
+    /// Sends an earlier request again, with the same or different contents.
     mutating func olderDuplicate() -> [Scenario] {
         guard let id = random.one(of: some { _ in true }), let request = sent[id] else { return [] }
         let duplicate = random.happens(50) ? random.respelled(request) : altered(request)
@@ -109,7 +109,7 @@ extension Generator {
     /// Sends two new requests with one id and different contents at once. Only one of them is accepted.
     mutating func conflictingRequests() -> [Scenario] {
         let request = request()
-        // Not remembered, because only the outcome tells which one later twins must match.
+        // The request is not remembered, because only the outcome shows which version later duplicates must match.
         let copies = [Command.request(request), .request(altered(request))]
         return random.happens(50) ? [.send(copies)] : copies.map { .ask($0) }
     }

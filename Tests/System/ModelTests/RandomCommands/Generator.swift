@@ -3,14 +3,13 @@ import CarameloContract
 import CarameloModel
 import CarameloRandom
 
-/// Makes random commands, one phase after the other. The same seed gives the same commands as long as the answers are
-/// the same.
+/// Generates random commands, one phase at a time. A seed reproduces its commands as long as the replies are the same.
 struct Generator {
     /// Destinations whose fares never change, so that their reports can be checked at any moment.
     static let fixed = ["San Andrés", "Cartagena", "Bogotá", "Cali"]
     /// Destinations whose fares change. The last one doesn't exist at first.
     static let changing = ["Medellín", "Santa Marta", "Leticia", "Nuquí"]
-    /// A destination of records alone, which is never set.
+    /// A destination that only records use. It is never registered.
     static let past = "Antes"
     /// Flights with seats for everyone.
     static let roomy = ["R1", "R2", "R3"]
@@ -25,7 +24,7 @@ struct Generator {
     private var trips: TripMaker
     /// The number of customers: few enough that each books several times.
     let addresses: Int
-    /// The requests sent so far, except those of chains and dialogues, and their ids in order.
+    /// The requests sent so far, except the requests of chains and dialogues. ``ids`` lists their ids in order.
     private(set) var sent: [String: SentRequest] = [:]
     private(set) var ids: [String] = []
     /// Flights with few seats.
@@ -35,9 +34,9 @@ struct Generator {
     var changed: Set<String> = []
     /// The state before this phase.
     var oracle = Oracle()
-    /// In this phase few customers book few flights, so that transactions compete for locks.
+    /// Whether few customers book few flights in this phase, so that transactions compete for locks.
     private(set) var isCrowded = false
-    /// This phase may have cancellations without a request. They wait for one, so the phase takes longer.
+    /// Whether this phase may have cancellations without a request. They wait for a request, so the phase takes longer.
     private(set) var allowsSlowScenarios = false
 
     init(seed: UInt64, commands: Int) {
@@ -109,10 +108,10 @@ struct Generator {
         return serial
     }
 
-    /// Remembers a record for cancellations. It has no twins.
+    /// Remembers a record for later cancellations. Records are not used for duplicate requests.
     mutating func remember(recordID: String) { ids.append(recordID) }
 
-    /// Remembers a request for later twins and cancellations.
+    /// Remembers a request for later duplicates and cancellations.
     mutating func remember(_ request: SentRequest) {
         if sent[request.id] == nil { ids.append(request.id) }
         sent[request.id] = request
@@ -133,7 +132,7 @@ struct Generator {
     /// A departure far in the future.
     static let future = "2099-05-01T10:00:00Z"
 
-    /// Writes the time some milliseconds from now.
+    /// Formats the time that is this many milliseconds from now.
     static func time(in milliseconds: Int) -> String {
         Timestamp(milliseconds: Timestamp.now.milliseconds + Int64(milliseconds)).description
     }

@@ -5,27 +5,27 @@ import CarameloModel
 import CarameloSupport
 import Foundation
 
-/// Publishes the moves of a phase, all at once, and collects the results.
+/// Runs the scenarios of a phase concurrently, and collects the results.
 struct Load: Sendable {
     let client: BookingClient
-    /// One for each publisher.
+    /// One client for each publisher.
     let publishers: [BookingClient]
     let sender: ChainSender
     let tripSender: TripSender
     let probe: Probe
     let translator: Translator
 
-    /// A command with its answer and times.
+    /// A command with its reply and times.
     private struct Performed: Sendable {
         let issued: IssuedCommand
         let begins: Int
         let ends: Int
     }
 
-    /// Runs the moves.
-    /// - Parameter oracle: the state before them.
-    /// - Returns: the phases to judge in this order: the commands that were in flight together, each step of each
-    ///   dialogue, and the chains with the trips.
+    /// Runs the scenarios.
+    /// - Parameter oracle: the state before the scenarios.
+    /// - Returns: the phases in the order in which they must be checked: the commands that were in flight together,
+    ///   each step of each dialogue, and the chains with the trips.
     func run(_ scenarios: [Scenario], after oracle: Oracle) async throws -> [Phase] {
         let earlierChains = sender.sent.count
         for chain in scenarios.compactMap(\.chain) { sender.send(chain) }
@@ -38,7 +38,7 @@ struct Load: Sendable {
         let performed = results.flatMap(\.1)
         let ids = Set(performed.flatMap(\.issued.command.requestIDs))
         try await waitForEffects(performed)
-        // Records are not announced.
+        // Records have no outcome events, so they are queried.
         let records = try await Observer(client, translator).bookings(ids.filter(Self.isRecord))
         let outcomes = probe.outcomes(of: ids).merging(records.mapValues(\.outcomes)) { $1 }
         let together = results.filter { !$0.0 }.flatMap(\.1).map(\.issued)
@@ -73,7 +73,7 @@ struct Load: Sendable {
         }
     }
 
-    /// Waits up to a minute until the chains and trips have their answers and the right effects.
+    /// Waits up to a minute until the chains and trips have their replies and the expected effects.
     /// - Parameter first: the number of chains of earlier phases.
     private func waitForChains(from first: Int, _ trips: [Trip], begins: Int, after oracle: Oracle) async throws
         -> Phase
@@ -169,10 +169,10 @@ struct Load: Sendable {
                     outcomes[id].map { $0.cancelled != nil || $0.decided?.status == .rejected } ?? false
                 }
         }
-        // Its cancellations are announced at about the time of its answer.
+        // A flight cancellation publishes its bookings' cancellations at about the time of its reply.
         let cancelsFlights = performed.contains { if case .end = $0.issued.command { true } else { false } }
         if cancelsFlights { try await Task.sleep(for: .seconds(1)) }
-        // The second copy of a command may take effect after the answer to the first.
+        // The second copy of a command may take effect after the reply to the first copy.
         let mayChangeMore = performed.map(\.issued).contains { issued in
             guard issued.isRepeated else { return false }
             return switch issued.command {

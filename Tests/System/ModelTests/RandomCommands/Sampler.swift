@@ -6,7 +6,7 @@ import CarameloSupport
 import Foundation
 import Synchronization
 
-/// Asks for reports, flights and customers while the system is working, and checks that no answer contradicts itself.
+/// Queries reports, flights and customers while the system is under load, and checks that each reply is consistent.
 final class Sampler: Sendable {
     struct Findings: Sendable {
         var samples = 0
@@ -17,7 +17,7 @@ final class Sampler: Sendable {
     private let translator: Translator
     private let isStopped = Mutex(false)
     private let findings = Mutex(Findings())
-    /// The flights and customers to ask for.
+    /// The flights and customers to query.
     private let subjects = Mutex<(flights: [String], addresses: [String])>(([], []))
 
     init(_ system: TestSystem, _ translator: Translator) {
@@ -27,7 +27,7 @@ final class Sampler: Sendable {
 
     func look(atFlights flights: [String], addresses: [String]) { subjects.withLock { $0 = (flights, addresses) } }
 
-    /// Asks until ``stop()`` is called.
+    /// Sends queries until ``stop()`` is called.
     func run() async -> Findings {
         var last = ReportStatistics(counts: [:])
         while !isStopped.withLock({ $0 }) {

@@ -3,18 +3,18 @@ import CarameloModel
 /// Commands that are published together.
 struct Step: Sendable {
     var commands: [Command]
-    /// The step has one command, and waits for its answer.
+    /// Whether the step waits for a reply. Such a step has one command.
     var wantsReply = false
-    /// Milliseconds to wait before.
+    /// The milliseconds to wait before publishing.
     var delay = 0
-    /// Another routing key than the command's own.
+    /// A routing key that overrides the command's own key.
     var key: String?
-    /// A cancellation that may reach the broker before its request.
+    /// Whether the command is a cancellation that may reach the broker before its request.
     var mayPrecedeRequest = false
 }
 
-/// Steps that belong together. In a dialogue each waits for the answer to the one before, otherwise each waits for its
-/// own delay.
+/// Steps that belong together. In a dialogue, each step waits for the reply to the previous step. Otherwise the steps
+/// run concurrently, each after its own delay.
 struct Scenario: Sendable {
     var steps: [Step]
     /// A dialogue has flights, destinations and customers of its own, so each of its steps has one correct result.

@@ -87,7 +87,7 @@ struct WholeSystemTests {
         }
     }
 
-    /// Sends the commands in phases, and judges each phase.
+    /// Sends the commands in phases, and checks each phase.
     private func sendCommands(
         _ system: TestSystem, _ load: Load, _ sampler: Sampler, _ seed: UInt64
     ) async throws -> History {
@@ -97,7 +97,7 @@ struct WholeSystemTests {
         let start = ContinuousClock.now
         while true {
             for phase in try await load.run(scenarios, after: history.oracle) { history.add(phase) }
-            // Stops at the first differences, because they cause others later.
+            // Stops at the first differences, because they would cause further differences.
             if history.sent >= Self.commands || !history.differences.isEmpty { break }
             let oracle = history.oracle
             sampler.look(atFlights: Array(oracle.flights.keys), addresses: Array(oracle.firstBookings.keys))
@@ -107,7 +107,7 @@ struct WholeSystemTests {
         return history
     }
 
-    /// Waits until all work is done, then compares all answers and events with the oracle.
+    /// Waits until all work is done, then compares the final state and the events with the oracle.
     private func check(
         _ history: History, _ probe: Probe, _ system: TestSystem, _ translator: Translator, _ seed: UInt64
     ) async throws {
@@ -157,7 +157,7 @@ struct WholeSystemTests {
         }
     }
 
-    /// Asks for everything, with reports of all destinations and days, and filtered by either or both.
+    /// Queries the whole state, including reports filtered by destination, by day, and by both.
     private func observe(
         _ system: TestSystem, _ translator: Translator, _ history: History
     ) async throws -> Observations {
@@ -201,7 +201,7 @@ struct WholeSystemTests {
             """
     }
 
-    /// Reports an issue with the first faults, if there are any.
+    /// Records an issue with the first ten problems, if there are any.
     private func expectNone(_ problems: [some CustomStringConvertible], _ what: String, _ seed: UInt64) {
         if problems.isEmpty { return }
         let lines = problems.prefix(10).map(\.description).joined(separator: "\n")

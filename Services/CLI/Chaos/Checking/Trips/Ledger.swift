@@ -14,7 +14,7 @@ package struct Ledger: Sendable {
     }
 
     /// Compares the rows with the report and with the oracle's bookings.
-    /// - Parameter filter: its days include the whole run, and therefore all cancellations.
+    /// - Parameter filter: the filter of the query. Its days must cover the whole run, and therefore all cancellations.
     package func differences(from oracle: Oracle, _ filter: Observations.Filter) -> [Difference] {
         let subject = "ledger for the \(filter)"
         var differences: [Difference] = []

@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloModel
 
 extension Observer {
-    /// Asks for a trip by its first booking. The trips of the tests fit into one page.
+    /// Queries a trip by its first booking. The generated trips always fit into one page.
     func view(of trip: Trip) async throws -> TripView {
         let publisher = Publishers.names[Publishers.index(of: trip.id)]
         let key = trip.isNamed ? RoutingKey.own(RoutingKey.queryTrip, of: publisher) : RoutingKey.queryTrip
@@ -23,7 +23,7 @@ extension Observer {
         return view
     }
 
-    /// Asks for all pages of the ledger and for the report, with each of some filters that include days.
+    /// Queries all pages of the ledger, and the corresponding report, for each filter. Each filter must have days.
     package func ledgers(_ filters: [Observations.Filter]) async throws -> [Observations.Filter: Ledger] {
         var ledgers: [Observations.Filter: Ledger] = [:]
         for filter in filters {

@@ -8,8 +8,8 @@ package struct TripMaker: Sendable {
 
     /// The duration of the holds before exchanges; nil for no holds.
     package var holdSeconds: Int? = 900
-    /// Whether commands may follow the request or group without waiting for its reply. After a fault they could arrive
-    /// long before a request that is sent again.
+    /// Whether commands may follow the request or group without waiting for its reply. This is unsafe in runs with
+    /// faults, where such commands could arrive long before a request that has to be sent again.
     package var followsRequests = false
     private var random: SeededGenerator
     private let prefix: String

@@ -1,10 +1,11 @@
 import CarameloModel
 import CarameloRandom
 
-/// Writes the commands of one trip. It follows their effects, so that each command refers to the current bookings.
+/// Generates the commands of one trip. It tracks their effects, so that each command refers to the current bookings.
 ///
 /// No refused command may become executable later, because a late duplicate would then take effect. For that reason, a
-/// change moves a whole leg, to a flight that none of its bookings has, and the departure is the end of the trip.
+/// change always moves a whole leg to a flight that none of the leg's bookings is on, and a departure happens only at
+/// the end of the script.
 struct TripScript {
     private(set) var trip: Trip
     private var state: TripState
@@ -15,10 +16,10 @@ struct TripScript {
     private var serial = 0
     private var requests = 0
     private var isRoundOpen = false
-    /// The commands that have taken effect, for duplicates.
+    /// The commands that have taken effect, from which duplicates are chosen.
     private var executed: [Chain.Link] = []
 
-    /// The outbound flights: two with a seat for each passenger, and one that lacks a seat.
+    /// The outbound flights. The first two have a seat for each passenger, and the third has one seat too few.
     private var outbound: [String] { ["first", "dearer", "small"].map { "\(trip.id)-\($0)" } }
     private var returnFlight: String { "\(trip.id)-return" }
 
@@ -69,7 +70,7 @@ struct TripScript {
         }
     }
 
-    /// Lets the flight of some bookings depart, and then tries to move, cancel or exchange the bookings.
+    /// Moves the departure of a booked flight into the past, and then tries to move, cancel or exchange the bookings.
     mutating func depart() {
         guard let flight = random.one(of: confirmed()).flatMap({ state.view.members[$0]?.details.flight }),
             let seats = state.flights[flight]?.seats
@@ -117,7 +118,7 @@ struct TripScript {
         add(.trip(.release(hold)))
     }
 
-    /// Omits the flights, and mostly keeps the fares.
+    /// Adds an exchange whose requests name no flight, usually with `keep_fare`.
     private mutating func exchangeOnSameFlights(_ ids: [String]) {
         var requests = replacements(for: ids, on: returnFlight)
         let keepsFare = random.happens(70)
@@ -166,7 +167,8 @@ struct TripScript {
         if add(link) == [.done], case .trip = command, !command.requestIDs.isEmpty { executed.append(link) }
     }
 
-    /// Begins a new round if the contract does not order the command behind its predecessor.
+    /// Adds a link, and begins a new round if the contract does not guarantee that the link takes effect after its
+    /// predecessor.
     @discardableResult
     private mutating func add(_ link: Chain.Link) -> Set<Reply> {
         let previous = trip.rounds.last?.links.last?.command

@@ -11,12 +11,13 @@ package final class TripSender: Sendable {
     private let timer: StallTimer
     private let trips = Locked<[String: Trip]>([:])
 
-    /// A round is sent again after this time without all its replies. The time doubles with each attempt, up to a limit.
+    /// A round that lacks replies is sent again after a delay. The delay starts at the lower bound, and doubles with
+    /// each attempt up to the upper bound.
     private static let resendDelays = Duration.seconds(5)...Duration.seconds(20)
 
     /// - Parameters:
-    ///   - isDisturbed: there may be faults, after which the broker delivers commands again.
-    ///   - timeout: the longest time in which no trip completes a round.
+    ///   - isDisturbed: whether the run may have faults, after which the broker redelivers commands.
+    ///   - timeout: how long to keep waiting while no trip completes a round.
     package init(
         _ addresses: [AMQPAddress], _ translator: Translator, _ observer: Observer, isDisturbed: Bool, timeout: Duration
     ) {
@@ -26,7 +27,7 @@ package final class TripSender: Sendable {
         timer = StallTimer(timeout)
     }
 
-    /// The trips with the rounds that have begun.
+    /// The trips, each with the rounds that have begun.
     package var sent: [Trip] { trips.withLock { $0.values.sorted { $0.id < $1.id } } }
 
     package func stop() { chains.stop() }
@@ -47,7 +48,7 @@ package final class TripSender: Sendable {
         return trip
     }
 
-    /// - Parameter trip: its last round is `plan`.
+    /// - Parameter trip: the trip so far, whose last round is `plan`.
     private func perform(_ plan: Trip.Round, of trip: Trip) async throws -> Trip.Round {
         let start = ContinuousClock.now
         let chain = Chain(trip.id, plan.links, isNamed: trip.isNamed)
@@ -73,7 +74,7 @@ package final class TripSender: Sendable {
                 throw TestFailure(
                     "a command of \(chain.subject) had no reply, and no trip made progress for \(timer.limit)")
             }
-            // ChainSender itself repeats what the broker has not confirmed.
+            // An unconfirmed attempt is not repeated here, because `ChainSender` publishes it again.
             if due <= .now, attempts.last.map(isConfirmed) ?? true {
                 attempts.append(chains.send(chain))
                 due = .now + resendDelay

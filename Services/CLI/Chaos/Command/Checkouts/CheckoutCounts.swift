@@ -1,7 +1,7 @@
 import CarameloLanguages
 import CarameloModel
 
-/// What became of the checkouts of a run. The property names are keys of `report.json`.
+/// The results of a run's checkouts. The property names are keys of `report.json`.
 struct CheckoutCounts: Codable, Sendable {
     let customers: Int
     let holdsGranted: Int
@@ -45,7 +45,7 @@ struct CheckoutCounts: Codable, Sendable {
         ]
     }
 
-    /// Such as `60 checkouts, 0 oversold, 0 dishonoured, 0 mispriced, 0 blocked`.
+    /// A summary such as `60 checkouts, 0 oversold, 0 dishonoured, 0 mispriced, 0 blocked`.
     var sentence: String {
         let violations = rows.filter(\.mustBeZero).map { "\(NumberFormat.count($0.number)) \($0.name)" }
         return ([NumberFormat.count(customers, "checkout")] + violations).joined(separator: ", ")

@@ -5,10 +5,10 @@ import CarameloHarness
 import CarameloLocking
 import CarameloModel
 
-/// Sends checkouts beside the main load. Like a web shop, it repeats each step until the step has a reply.
+/// Sends checkouts concurrently with the main load. Like a web shop, it repeats each step until the step has a reply.
 final class CheckoutLoad: Sendable {
     let maker: RushMaker
-    /// One for each publisher.
+    /// One client for each publisher.
     private let clients: [BookingClient]
     private let load: Load
     private let start = ContinuousClock.now
@@ -70,7 +70,7 @@ final class CheckoutLoad: Sendable {
                 try await book(requests, id: customer.id)
                 checkout.purchase = .init(requests, period: begins...now)
             case .release:
-                // The checker notices a release that had no effect.
+                // The reply is ignored, because the checker detects a release that had no effect.
                 _ = try await ask(RoutingKey.seatsRelease, JSON.encode(SeatRelease(holdID: customer.id)), customer)
                 checkout.hold?.release = begins...now
             }
@@ -108,7 +108,8 @@ final class CheckoutLoad: Sendable {
         }
     }
 
-    /// Returns when the seats and prices are decided, which the reply `pending` also shows.
+    /// Sends the requests, and returns when their seats and prices are decided. The reply `pending` is sufficient for
+    /// that.
     private func book(_ requests: [SentRequest], id: String) async throws {
         let planned =
             requests.count == 1
@@ -143,6 +144,6 @@ final class CheckoutLoad: Sendable {
         throw TestFailure("\(step) had no reply, and no checkout made progress for \(timer.limit)")
     }
 
-    /// In nanoseconds.
+    /// The nanoseconds since this load was created.
     private var now: Int { Int((ContinuousClock.now - start) / .nanoseconds(1)) }
 }

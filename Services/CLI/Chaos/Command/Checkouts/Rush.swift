@@ -2,7 +2,7 @@ import CarameloChecking
 import CarameloModel
 import CarameloRandom
 
-/// Customers who compete for the few seats of one flight, while its fare changes.
+/// A scenario in which several customers compete for the few seats of one flight while its fare changes.
 struct Rush: Sendable, Hashable {
     struct Customer: Sendable, Hashable {
         enum Step: Sendable, Hashable {
@@ -18,13 +18,13 @@ struct Rush: Sendable, Hashable {
         enum Expectation: Sendable, Hashable {
             case anyPrice
             case heldPrice
-            /// The held price, except for the last passenger.
+            /// The held price, except that the last passenger expects one minor unit less.
             case wrongPrice
             /// The price of a search, which may be outdated.
             case price(at: Fare)
         }
 
-        /// Also the `hold_id` and the `group_id`.
+        /// The customer's id, which is also the `hold_id` and the `group_id`.
         var id: String
         /// The flights of the trip, in their order.
         var flights: [String]
@@ -39,9 +39,10 @@ struct Rush: Sendable, Hashable {
     var fareChanges: [PlannedCommand]
 }
 
-/// Makes the rushes of a run from its seed alone. Each rush has its own flight, and some trips add the next flight.
+/// Generates the rushes of a run, determined by the seed alone. Each rush has its own flight, and some customers also
+/// book the flight of the next rush.
 struct RushMaker: Sendable {
-    /// A rush begins after this many other commands.
+    /// One rush begins for each batch of this many commands of the main load.
     static let commandsPerRush = 300
     static let defaultHoldSeconds = 900
     private static let fare = Fare(base: 20_000_000, tax: 800_000, petTax: 4_000_000)
@@ -69,13 +70,13 @@ struct RushMaker: Sendable {
         addresses = generator.addresses
     }
 
-    /// Creates the destination, then the flights.
+    /// The setup commands in two steps: first the destination, then the flights.
     var setup: [[PlannedCommand]] {
         let change = DestinationChange(destination, Self.fare, revision: 1)
         return [[PlannedCommand(id: "\(prefix)-V", kind: .set, command: .set(change))], flights.map(Self.plan)]
     }
 
-    /// Nil after the last rush.
+    /// Returns the next rush, or nil after the last rush.
     mutating func next() -> Rush? {
         guard made + 1 < flights.count else { return nil }
         defer { made += 1 }
@@ -97,7 +98,7 @@ struct RushMaker: Sendable {
         let seats = random.happens(60) ? 1 : random.number(2...3)
         var customer = Rush.Customer(id: id, flights: trip, seats: seats, seconds: holdSeconds)
         let party = passengers(of: customer)
-        // Few different times, so that several customers arrive together.
+        // There are only a few different delays, so that several customers arrive together.
         customer.steps = [.wait(milliseconds: random.one(of: [0, 0, 0, 400, 400, 1_500]) ?? 0)]
         if random.happens(25) {
             customer.steps.append(.book(party, random.happens(60) ? .anyPrice : .price(at: Self.fare)))
@@ -119,7 +120,7 @@ struct RushMaker: Sendable {
             // The customer abandons the hold.
             customer.seconds = 1
         }
-        // As a shop does after a crash. The duplicate must hold nothing again.
+        // Repeats the hold, as a shop does after a crash. The duplicate must not hold any seats again.
         if random.happens(25) { customer.steps.append(.hold(copies: 1)) }
         return customer
     }

@@ -13,7 +13,7 @@ struct FinalHealth {
 
     /// Repeats the health check until it has no findings, or no backlog has shrunk within the timeout.
     static func wait(at amqpURL: String, timeout: Duration, _ log: ProgressLog) async throws -> FinalHealth {
-        // A separate client, because the broker closes the channel of a forbidden query.
+        // This needs a separate client, because the broker closes the channel after a forbidden query.
         let client = BookingClient(addresses: try BrokerAddresses.find(option: amqpURL), name: "caramelo-chaos-health")
         return try await attempt {
             var health = FinalHealth()

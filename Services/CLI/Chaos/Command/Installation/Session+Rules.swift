@@ -2,9 +2,9 @@ import CarameloChecking
 import CarameloContract
 import CarameloModel
 
-/// The amounts for points and candies depend on settings that no query returns.
+/// Creates a run's oracle. The amounts for points and candies depend on settings that no query returns.
 extension Session {
-    /// The oracle for an existing installation. It takes these amounts from the events that have arrived so far.
+    /// The oracle for an existing installation. It infers these amounts from the events that have arrived so far.
     func inferredOracle(_ defaults: Rules) -> Oracle {
         let seen = probe.seen
         var rules = defaults

@@ -9,7 +9,7 @@ struct ShopListeners: Sendable {
         RoutingKey.bookingConfirmed, RoutingKey.bookingRejected, RoutingKey.bookingCancelled, RoutingKey.bookingChanged,
     ]
 
-    /// By publisher.
+    /// The probes by publisher.
     private var probes: [String: Probe] = [:]
 
     /// Returns nil if the login may not bind queues to the exchange.

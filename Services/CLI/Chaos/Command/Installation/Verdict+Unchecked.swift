@@ -1,7 +1,7 @@
 import CarameloModel
 
 extension Verdict {
-    /// A part of the system about which the verdict says nothing.
+    /// A part of the system that the run could not check.
     struct Unchecked: Codable, Sendable {
         var subject: String
         var reason: String
@@ -9,9 +9,9 @@ extension Verdict {
         var sentence: String { "Not checked: \(subject), because \(reason)" }
     }
 
-    /// Adds the final state of the services, and names what the run could not check.
+    /// Adds the findings of the final health check, and lists what the run could not check.
     mutating func recordCoverage(of session: Session, _ health: FinalHealth) {
-        // Causes come before their effects, because only the first findings are printed.
+        // Causes are listed before their effects, because only the first findings are printed.
         findings.insert(contentsOf: health.findings, at: 0)
         if !health.isPermitted { skip("consumers", because: "the login may not send query.health.*") }
         if session.shopListeners == nil { skip("booking_outcomes", because: "the login may not read that exchange") }
@@ -28,7 +28,7 @@ extension Verdict {
         skip("mail delivery", because: "the run has no access to the mailboxes")
     }
 
-    /// Names the settings whose values the run took from the events that it checks.
+    /// Lists as unchecked the settings whose values were inferred from the events under test.
     mutating func recordInferred(_ rules: Rules, insteadOf defaults: Rules) {
         let settings: KeyValuePairs = ["LOYALTY_POINT_AMOUNT": \Rules.pointAmount, "CANDY_COST": \Rules.candyCost]
         for (name, value) in settings where rules[keyPath: value] != defaults[keyPath: value] {

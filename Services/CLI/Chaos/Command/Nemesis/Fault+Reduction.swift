@@ -1,6 +1,7 @@
 extension Fault {
-    /// Leaves out all faults, then halves, quarters and at last single ones, as long as a finding stays.
-    /// - Parameter isFound: runs with some faults, and tells whether the finding is there.
+    /// Searches for a smaller set of faults that still reproduces a finding. It tries to omit all faults, then halves,
+    /// quarters and finally single faults, and keeps each omission after which the finding still occurs.
+    /// - Parameter isFound: performs a run with the given faults, and returns whether the finding occurred.
     static func reduce(_ faults: Set<Fault>, isFound: (Set<Fault>) async throws -> Bool) async rethrows -> Set<Fault> {
         var needed = faults
         var tried = Set([faults])
@@ -18,7 +19,7 @@ extension Fault {
 
     static func names(_ faults: Set<Fault>) -> [String] { allCases.filter(faults.contains).map(\.rawValue) }
 
-    /// The option that chooses these faults.
+    /// The command-line option that selects these faults.
     static func option(_ faults: Set<Fault>) -> String {
         "--faults " + (faults.isEmpty ? "none" : names(faults).joined(separator: ","))
     }

@@ -80,24 +80,24 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    /// Those that this user can inject.
+    /// The faults that the current user can inject. Power cuts need root.
     static var possible: Set<Fault> { Set(allCases.filter { $0 != .powerCut || geteuid() == 0 }) }
 
-    /// Those that can be injected where the broker is a cluster.
+    /// The faults that can be injected if the broker is a cluster.
     static let ofCluster = Set(
         allCases.filter { $0.lane == .kills } + [.gaps, .freeze, .rabbitmqStopped, .rabbitmqKilled, .powerCut])
 
-    /// Those that leave the services and the broker running: a new process would hide what has piled up.
+    /// The faults of a soak run. They leave the services and the broker running, because a restart would hide leaks.
     static let ofSoak = Set(allCases.filter { $0.lane == .services || $0.lane == .servers })
         .subtracting([.rollingRestart, .clock, .rabbitmqStopped, .rabbitmqKilled, .powerCut, .queueDeleted])
 
-    /// The routine operations, during which bookings and commands must go on.
+    /// The routine operations, which must not interrupt bookings or other commands.
     static let routine = Set(allCases.filter { $0.lane == .operations })
 
-    /// Faults of one lane happen one after the other, those of different lanes at the same time.
+    /// Faults in the same lane are injected one after another, and faults in different lanes overlap.
     enum Lane: UInt64, CaseIterable, Sendable { case kills, services, servers, operations }
 
-    /// Nil for the gaps, which have a schedule of their own.
+    /// The fault's lane; nil for ``gaps``, which has its own schedule.
     var lane: Lane? {
         switch self {
         case .kill, .killAll, .killSeveral, .killAgain: .kills
@@ -113,22 +113,22 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    /// The connections that must go through a proxy for it.
+    /// The connections that must go through a proxy for this fault.
     var routes: [Route] {
         if self == .cutOff { return Route.toStores }
         return rawValue.hasPrefix("network-") ? Route.all : []
     }
 
-    /// The possible durations in a run of some seconds.
+    /// The range of the fault's duration in a run of the given length, in seconds.
     func length(inRunOf seconds: Double) -> ClosedRange<Double> {
         let shortest = length.lowerBound
-        // Only a long cut tells a replica that gives its messages back from one that holds them.
+        // Only a long cut distinguishes a replica that requeues its messages from a replica that keeps them.
         let isAlwaysLong = self == .cutOff
         let longest = max(shortest, min(length.upperBound, seconds / (isAlwaysLong ? 10 : 16)))
         return (isAlwaysLong ? longest : shortest)...longest
     }
 
-    /// The duration in seconds. That of a failover is the time until the standby is promoted.
+    /// The range of the fault's duration in seconds. For a failover, this is the time until the standby is promoted.
     var length: ClosedRange<Double> {
         switch self {
         case .kill, .killAll, .killSeveral, .gaps, .rollingRestart, .queueDeleted, .connectionsClosed,
@@ -149,7 +149,7 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    /// The approximate seconds to inject and repair the fault.
+    /// The approximate number of seconds needed to inject and repair the fault.
     var overhead: Double {
         switch self {
         case .rabbitmqStopped, .powerCut: 14

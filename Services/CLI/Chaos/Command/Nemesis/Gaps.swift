@@ -4,16 +4,18 @@ import CarameloHarness
 import CarameloRandom
 import Foundation
 
-/// Kills services in the gaps between the steps of their work, in every gap again and again while there is time.
+/// Kills services in the gaps between the steps of processing a message. Every gap is tried repeatedly until the run
+/// ends.
 ///
-/// A service kills itself when it reaches a gap for which there is a file in the folder for crash points.
+/// A gap is armed by creating a file in the folder for crash points. The next service that reaches the gap removes the
+/// file and kills itself.
 struct Gaps: Sendable {
     let testbed: Testbed
     let timeline: TimelineRecorder
     /// A registered destination, for queries.
     private let destination: String
-    /// The gaps in the order in which they are tried. Quarantines come later, because they rarely have messages, and
-    /// queries last, because they may be lost anyway.
+    /// The gaps in the order in which they are tried. Quarantine queues come later, because they rarely have messages.
+    /// Queries come last, because they are allowed to be lost.
     private let order: [Gap]
 
     private struct Gap: Hashable, Sendable {
@@ -31,7 +33,7 @@ struct Gaps: Sendable {
     private static let armedTimeout = Duration.seconds(8)
     /// The time between two attempts.
     private static let interval = Duration.seconds(2.5)
-    /// The number of gaps that may wait at the same time, each of another queue.
+    /// The maximum number of gaps that are armed at the same time. Each belongs to a different queue.
     private static let maxArmed = 3
 
     init(testbed: Testbed, seed: UInt64, timeline: TimelineRecorder, destination: String) {
@@ -44,7 +46,7 @@ struct Gaps: Sendable {
     }
 
     /// The gaps for each queue and kind of message. Every consumer receives, stores (or computes) and acknowledges.
-    /// Some also publish and wait for confirms.
+    /// Some consumers also publish and wait for confirms.
     private static let all: [Gap] = {
         let outcomes = ["booking.confirmed", "booking.rejected", "booking.cancelled"]
         let catalog = ["destination.set", "flight.schedule"]
@@ -86,15 +88,15 @@ struct Gaps: Sendable {
         }
         return gaps(publishing, ["received", "stored", "published", "confirmed", "acked"])
             + gaps(notPublishing, ["received", "stored", "acked"])
-            // Commands that wait in the inbox have been acknowledged.
+            // Commands in the inbox have already been acknowledged, so they have no gap `acked`.
             + gaps(["inbox": publishingCommands + trips], ["received", "stored", "published", "confirmed"])
             + gaps(["inbox": ["booking.comment", "destination.set"]], ["received", "stored"])
     }()
 
-    /// Asks for figures of a generation that doesn't exist, so nothing changes.
+    /// The body of a `figures.replay` that changes nothing, because it names a generation that does not exist.
     private static let rebuild = #"{"generation": 1, "first": 0, "last": 0}"#
 
-    /// Queries to publish when their gaps are tried, because the load has none.
+    /// The queries to publish when their gaps are armed, because the load contains no queries.
     private var queries: KeyValuePairs<String, String> {
         [
             "query.booking": #"{"request_id": "nobody"}"#, "query.destination": #"{"destination": "\#(destination)"}"#,
@@ -152,8 +154,9 @@ struct Gaps: Sendable {
         Task { try? await testbed.system.client.publish(ClientMessage(cause, Array(body.utf8)), timeout: .seconds(5)) }
     }
 
-    /// Checks whether a service was killed in a gap, because it removes the file before.
-    /// - Returns: nil while the gap still waits.
+    /// Checks whether a service was killed in an armed gap, which shows in the removal of the gap's file.
+    /// - Parameter mustEnd: whether to disarm the gap if it has not been hit.
+    /// - Returns: whether the gap was hit, or nil while it stays armed.
     private func checkHit(at gap: Gap, mustEnd: Bool) -> Bool? {
         var isHit = access(path(of: gap), F_OK) != 0
         // Disarms the gap. If that fails, a service has removed the file since the check.

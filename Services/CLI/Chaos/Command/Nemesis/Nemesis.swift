@@ -1,6 +1,6 @@
 import CarameloHarness
 
-/// Injects faults by a schedule that follows from the seed alone, and repairs them.
+/// Injects faults according to a schedule that is determined by the seed, and repairs them.
 struct Nemesis: Sendable {
     let testbed: Testbed
     let faults: Set<Fault>
@@ -63,9 +63,9 @@ struct Nemesis: Sendable {
         return tally
     }
 
-    /// Performs a routine operation. Unless other faults may stop the work, the operation ends only after bookings and
-    /// commands have made progress.
-    /// - Returns: a finding for each kind of work that made none.
+    /// Performs a routine operation. If the run has only routine operations, the operation lasts until bookings and
+    /// other commands have made progress.
+    /// - Returns: a finding for each kind of work that made no progress.
     private func operate(_ step: Schedule.Step) async throws -> [Verdict.Finding] {
         let hasOnlyRoutineFaults = faults.isSubset(of: Fault.routine)
         if step.fault == .rowLocked {
@@ -85,15 +85,15 @@ struct Nemesis: Sendable {
     }
 }
 
-/// The actions of the nemesis, and their consequences for processes.
+/// A summary of what the nemesis did, and of how processes ended.
 struct NemesisTally: Sendable {
-    /// Processes killed with SIGKILL: services, also at crash points, and servers.
+    /// The number of processes killed with SIGKILL: servers, and services including the kills at crash points.
     var kills = 0
     /// All gaps, with their number of kills.
     var gaps: [Verdict.Gap] = []
-    /// Services that ended for no known reason, with the end of their logs.
+    /// The services that exited for no known reason, with the last lines of their logs.
     var unexpectedExits: [String] = []
-    /// Those of them that crashed.
+    /// The unexpected exits that were caused by a signal.
     var crashes: [String] = []
     /// The replaced replicas, in a run that replaces them.
     var handovers: [Verdict.Handover] = []
@@ -102,7 +102,7 @@ struct NemesisTally: Sendable {
     /// Work that made no progress during a routine operation.
     var stalls: [Verdict.Finding] = []
 
-    /// Adds the ends of replicas. ``gaps`` must be complete.
+    /// Adds the kills and exits that the supervisor has recorded. ``gaps`` must be complete.
     mutating func add(_ supervisor: Supervisor) async {
         let selfKills = await supervisor.selfKills
         let hits = gaps.reduce(0) { $0 + $1.hits }

@@ -8,20 +8,20 @@ struct ProxiedConnection {
         /// When the data may be sent.
         var due = ContinuousClock.now
         var end = End.open
-        /// The other side has been told that no more data follows.
+        /// Whether the receiving side has been told that no more data follows.
         var isEndPassedOn = false
     }
     private enum End { case open, closed, reset }
 
-    /// The service's socket and the server's. Each one's data goes into the flow with the same index.
+    /// The service's socket and the server's socket. Data read from a socket goes into the flow with the same index.
     private var sockets: [Int32]
     private var flows = [Flow(), Flow()]
-    /// Both sides are closed.
+    /// Whether both sides are closed.
     private(set) var isClosed = false
 
     private static let bufferSize = 65_536
 
-    /// - Parameter server: -1 for none. The service's data then gets no answer.
+    /// - Parameter server: the server's socket, or -1 to discard the service's data without a response.
     init(client: Int32, server: Int32) {
         sockets = [client, server]
     }
@@ -34,7 +34,7 @@ struct ProxiedConnection {
         return flows.filter { !$0.bytes.isEmpty && $0.due > now }.map(\.due).min()
     }
 
-    /// The events to poll for, of the service's socket and the server's.
+    /// The poll(2) entries for the service's socket and the server's socket.
     func interests(_ network: Proxy.Network, _ now: ContinuousClock.Instant) -> [pollfd] {
         var files = sockets.map { pollfd(fd: $0, events: 0, revents: 0) }
         if hasNoServer {
@@ -127,7 +127,7 @@ struct ProxiedConnection {
 }
 
 extension Proxy.Network {
-    /// Tells whether a direction is blocked.
+    /// Whether the direction of the flow with this index is blocked.
     func blocks(_ index: Int) -> Bool {
         guard case .blocked(let directions) = self, let direction = Proxy.Direction(rawValue: index) else {
             return false

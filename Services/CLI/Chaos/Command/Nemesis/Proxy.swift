@@ -5,26 +5,27 @@ import Glibc
 
 /// A TCP proxy between one service and one server, which can simulate network faults.
 ///
-/// One thread serves all its connections with poll(2). It is `@unchecked Sendable` because only that thread uses the
-/// connections, and the rest is constant or protected by the mutex.
+/// One thread serves all connections with poll(2). The class is `@unchecked Sendable` because only that thread uses
+/// `network` and `connections`, and all other properties are constant or protected by a lock.
 final class Proxy: @unchecked Sendable {
     /// The states of the network.
     enum Network: Sendable, Equatable, CustomStringConvertible {
         case fine
-        /// Everything takes some milliseconds longer, and 64 KiB at most are in transit.
+        /// Data is delayed by this many milliseconds, and at most 64 KiB are in transit.
         case slow(Int)
-        /// All connections are reset, new ones too.
+        /// Existing and new connections are reset.
         case cut
-        /// New connections are reset. Existing ones work.
+        /// New connections are reset. Existing connections work.
         case refusing
-        /// New connections are accepted, but never answered. Existing ones work.
+        /// New connections are accepted, but get no response. Existing connections work.
         case swallowing
-        /// Data in these directions is held back, and new connections are never answered.
+        /// Data in these directions is held back, and new connections get no response.
         case blocked(Set<Direction>)
-        /// The server's ends of the connections are closed, but not the service's. New connections work.
+        /// Existing connections are closed on the server's side, but stay open on the service's side. New connections
+        /// work.
         case halfOpen
 
-        /// Nothing passes, and nothing tells either side so.
+        /// No data passes in either direction, and neither side gets an error.
         static let silent = Network.blocked([.toServer, .toService])
 
         var description: String {
@@ -43,12 +44,12 @@ final class Proxy: @unchecked Sendable {
     }
     enum Direction: Int, Sendable { case toServer, toService }
 
-    /// The port for the service.
+    /// The port to which the service connects.
     let port: Int
     private let target: Int
     private let listener: Int32
     private let wakeUp: (read: Int32, write: Int32)
-    /// The requested states that the thread hasn't applied yet; nil ends it.
+    /// The requested states that the thread has not applied yet. A nil element ends the thread.
     private let requestedStates = Locked<[Network?]>([])
     private var network = Network.fine
     private var connections: [ProxiedConnection] = []
@@ -75,7 +76,8 @@ final class Proxy: @unchecked Sendable {
     private func request(_ network: Network?) {
         requestedStates.withLock { requestedStates in
             requestedStates.append(network)
-            // Inside the lock: after a nil the thread closes the pipe, and writing to it later would end the process.
+            // The write must happen inside the lock: the thread closes the pipe after it has seen nil, and a later
+            // write would end the process with SIGPIPE.
             _ = write(wakeUp.write, [1], 1)
         }
     }
@@ -102,7 +104,7 @@ final class Proxy: @unchecked Sendable {
     }
 
     /// Applies the requested states.
-    /// - Returns: false to end the thread.
+    /// - Returns: false if the thread must end.
     private func applyRequestedStates() -> Bool {
         let requestedStates = requestedStates.withLock { requestedStates in
             defer { requestedStates = [] }

@@ -3,7 +3,8 @@ import CarameloChecking
 import CarameloHarness
 import Foundation
 
-/// Replaces the replicas of all services under load, one after the other, as an update does.
+/// The options and the execution of `--rollout`, which replaces the replicas of all services one after another under
+/// load, as a rolling update does.
 struct Rollout: ParsableArguments, Sendable {
     /// The signal that ends the replicas. The raw values are the names for `--rollout`.
     enum Signal: String, CaseIterable, ExpressibleByArgument, Sendable {
@@ -37,7 +38,7 @@ struct Rollout: ParsableArguments, Sendable {
         }
     }
 
-    /// The executables of the other version by service; empty without one.
+    /// The executables of the other version, by service; empty without `--from`.
     var binaries: [String: String] {
         guard let from else { return [:] }
         let folder = URL(filePath: from)
@@ -59,7 +60,7 @@ struct Rollout: ParsableArguments, Sendable {
     private static let undisturbedPeriod = Duration.seconds(3)
 
     /// Replaces all replicas.
-    /// - Throws: ``TestFailure`` if not all are ready two minutes later.
+    /// - Throws: ``TestFailure`` if a replica is still not ready two minutes after the last replacement.
     func run(by signal: Signal, on testbed: Testbed, _ timeline: TimelineRecorder) async throws -> NemesisTally {
         var tally = NemesisTally()
         try await Task.sleep(for: Self.undisturbedPeriod)

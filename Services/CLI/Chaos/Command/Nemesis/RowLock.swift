@@ -4,9 +4,9 @@ import CarameloModel
 import CarameloPostgres
 
 /// The fault `row-locked`: an open transaction locks two bookings, two flights and a customer, as a forgotten psql
-/// session would. Commands that need those rows must wait without being lost, and no other command may wait for them.
+/// session would. Commands that need these rows must wait without being lost, and must not delay any other command.
 ///
-/// The fault sends its own commands through the load, so that the checker judges them like all others.
+/// The fault sends its own commands through the load, so that they are checked like all other commands.
 struct RowLock: Sendable {
     /// The commands for one set of bookings.
     private struct Commands {
@@ -19,7 +19,7 @@ struct RowLock: Sendable {
     let testbed: Testbed
     let session: Session
     let step: Schedule.Step
-    /// Whether no other fault can delay commands. Only then is the isolation checked.
+    /// Whether the run has no faults that can delay commands. Only then are the unrelated commands sent and checked.
     let hasOnlyRoutineFaults: Bool
 
     private var generator: Generator { session.generator }

@@ -4,12 +4,12 @@ import CarameloHarness
 import CarameloRandom
 import CarameloRuntime
 
-/// The faults of a run with their times and targets. They follow from the seed alone.
+/// The faults of a run with their times and targets, determined by the seed alone.
 struct Schedule: Sendable {
     struct Step: Sendable {
         let fault: Fault
         let target: Target
-        /// Seconds since the start of the run. The step begins later if the previous one took too long.
+        /// The start, in seconds since the start of the run. The step begins later if the previous step took too long.
         let begins: Double
         /// Duration in seconds.
         let length: Double
@@ -21,12 +21,12 @@ struct Schedule: Sendable {
         /// A replica, and the seconds by which its clock jumps.
         case clock(Supervisor.Replica, Int)
         case network(Route, Proxy.Network)
-        /// The replica of the route's service that is the busiest then.
+        /// The replica of the route's service that is the busiest when the fault begins.
         case busiest(Route, Proxy.Network)
         case queue(String)
         case exchange(String)
         case server(String)
-        /// Of a cluster, from 1.
+        /// A node of the broker's cluster, numbered from 1.
         case node(Int)
 
         var description: String {
@@ -47,18 +47,18 @@ struct Schedule: Sendable {
     /// - Parameters:
     ///   - seconds: the length of the run.
     ///   - replicas: the number of replicas of each service.
-    ///   - areRare: minutes lie between two faults.
+    ///   - areRare: whether to pause for minutes between the faults of a lane.
     init(
         faults: Set<Fault>, seed: UInt64, seconds: Double, replicas: Int, hasCluster: Bool = false,
         areRare: Bool = false
     ) {
         lanes = Fault.Lane.allCases.map { lane in
-            // Each lane has its own random numbers, so that it doesn't depend on the others.
+            // Each lane has its own random generator, so that it does not depend on the other lanes.
             let random = SeededGenerator(seed: seed &+ lane.rawValue &* 0x1_0000_0001)
             var planner = LanePlanner(
                 random: random, seconds: seconds, replicas: replicas, hasCluster: hasCluster, areRare: areRare)
             let chosen = Fault.allCases.filter { $0.lane == lane && faults.contains($0) }
-            // A round has a refusing listener on each exchange.
+            // Each round repeats `listener-refuses` once for every exchange.
             let round = chosen.flatMap {
                 repeatElement($0, count: $0 == .listenerRefuses ? LanePlanner.exchanges.count : 1)
             }
@@ -71,7 +71,7 @@ struct Schedule: Sendable {
         Set(lanes.joined().compactMap { if case .queue(let name) = $0.target { name } else { nil } })
     }
 
-    /// A line for each step, by time.
+    /// One line of text for each step, sorted by time.
     var lines: [String] {
         lanes.flatMap { $0 }.sorted { $0.begins < $1.begins }.map { step in
             let length = step.length > 0 ? " for \(tenths(step.length)) s" : ""
@@ -82,18 +82,20 @@ struct Schedule: Sendable {
     private func tenths(_ seconds: Double) -> String { "\((seconds * 10).rounded() / 10)" }
 }
 
+/// Chooses the times, durations and targets of the faults in one lane.
 private struct LanePlanner {
     var random: SeededGenerator
     let seconds: Double
     let replicas: Int
     let hasCluster: Bool
     let areRare: Bool
-    /// The cuts that are left of this round.
+    /// The remaining targets of the current round of `cut-off` faults.
     var cuts: [Schedule.Target] = []
-    /// How many targets were chosen for each fault that takes its targets in turn.
+    /// The number of targets chosen so far, for each fault that cycles through its targets.
     var cursors: [Fault: Int] = [:]
 
-    /// The exchanges that listeners bind to. Customers come first, because most register early in a run.
+    /// The exchanges that listeners bind to. The customer events come first, because most customers register early in a
+    /// run.
     static let exchanges = [
         Exchange.customerEvents, Exchange.bookingOutcomes, Exchange.bookingNotifications, Exchange.bookings,
     ]
@@ -150,7 +152,8 @@ private struct LanePlanner {
         return elements[cursors[fault, default: 0] % elements.count]
     }
 
-    /// A round of four cuts has both services in both ways. The first is of booking-intake, for which bookings wait.
+    /// Returns the next target of `cut-off`. Each round of four cuts disconnects both services, once with resets and
+    /// once silently. The first cut affects booking-intake, because bookings wait for that service.
     private mutating func nextCut() -> Schedule.Target {
         if cuts.isEmpty {
             let networks = [Proxy.Network.cut, .silent].shuffled(using: &random)
@@ -159,9 +162,9 @@ private struct LanePlanner {
         return cuts.removeFirst()
     }
 
-    /// The queues whose messages can be restored. Others hold commands or dead letters. So do the first three retry
-    /// queues, in which a cancellation waits for its request. RabbitMQ can't delete a quorum queue only if it is empty,
-    /// and one may enter after a look.
+    /// The queues that may be deleted, because their messages can be restored. This excludes the queues with commands
+    /// or dead letters, and the first three retry queues, in which a cancellation waits for its request. RabbitMQ has
+    /// no conditional deletion of an empty quorum queue, and a command could arrive between a check and the deletion.
     private static let queues: [String] = {
         let retrySchedule = RetrySchedule(fast: true)
         let commands = [

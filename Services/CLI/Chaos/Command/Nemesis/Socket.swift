@@ -2,7 +2,7 @@ import CarameloHarness
 import Foundation
 import Glibc
 
-/// Non-blocking sockets on loopback.
+/// Helpers for non-blocking TCP sockets on the loopback interface.
 enum Socket {
     private static func make() -> Int32 {
         socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue), 0)
@@ -30,7 +30,7 @@ enum Socket {
     static func listen() throws -> (socket: Int32, port: Int) {
         let listener = make()
         for _ in 0..<1_000 {
-            // Below the kernel's range for outgoing connections, and above the servers' ports.
+            // This range is above the servers' ports, and below the kernel's range for outgoing connections.
             let port = Int.random(in: 32_100..<32_700)
             if withAddress(port, { bind(listener, $0, $1) }) == 0, Glibc.listen(listener, 128) == 0 {
                 return (listener, port)
@@ -39,7 +39,7 @@ enum Socket {
         throw TestFailure("no free port for a proxy")
     }
 
-    /// Connects, or begins to; nil if nothing listens at the port.
+    /// Opens a connection, which may still be in progress on return; nil if the connection fails at once.
     static func connect(to port: Int) -> Int32? {
         let socket = make()
         if withAddress(port, { Glibc.connect(socket, $0, $1) }) == 0 || errno == EINPROGRESS {
@@ -50,7 +50,7 @@ enum Socket {
         return nil
     }
 
-    /// Sends small packets at once.
+    /// Disables Nagle's algorithm, so that small packets are sent at once.
     static func noDelay(_ socket: Int32) {
         var yes: Int32 = 1
         setsockopt(socket, Int32(IPPROTO_TCP), TCP_NODELAY, &yes, socklen_t(MemoryLayout<Int32>.size))

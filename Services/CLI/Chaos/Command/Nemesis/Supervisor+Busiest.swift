@@ -1,7 +1,8 @@
 import CarameloHarness
 
 extension Supervisor {
-    /// The replica of a service that takes the most messages now. In a lull it is the one that has taken the most.
+    /// The replica of a service that currently consumes the most messages. A tie goes to the replica that has consumed
+    /// the most since its start.
     func busiest(of service: String) async throws -> Replica {
         let candidates = replicas.filter { $0.service == service }
         let before = await consumed(by: candidates)
@@ -12,7 +13,8 @@ extension Supervisor {
         return candidates[index]
     }
 
-    /// The messages that each has taken since its start; 0 for one that has just been killed.
+    /// The number of messages that each replica has consumed since its start; 0 for a replica that has just been
+    /// killed.
     private func consumed(by replicas: [Replica]) async -> [Double] {
         var counts: [Double] = []
         for replica in replicas {

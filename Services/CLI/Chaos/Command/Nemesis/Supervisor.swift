@@ -1,9 +1,9 @@
 import CarameloHarness
 import Foundation
 
-/// Runs the replicas of the services, and restarts each a moment after it ends, as Kubernetes would.
+/// Runs the replicas of the services, and restarts a replica shortly after it exits, as Kubernetes would.
 actor Supervisor {
-    /// A replica, whichever process runs as it now.
+    /// Identifies a replica across the restarts of its process.
     struct Replica: Hashable, Sendable, CustomStringConvertible {
         let service: String
         let index: Int
@@ -15,9 +15,9 @@ actor Supervisor {
         var process: ServiceProcess?
         /// The signal with which the nemesis ended the process.
         var signal: Int32?
-        /// Settings for this replica only, from its next start on.
+        /// Additional settings for this replica, which apply from its next start.
         var environment: [String: String] = [:]
-        /// Its executable from the next start on, if it isn't the service's.
+        /// An executable that replaces the service's executable from the replica's next start.
         var binary: String?
         /// When the previous process ended.
         var ended: ContinuousClock.Instant?
@@ -33,10 +33,10 @@ actor Supervisor {
     private(set) var kills = 0
     /// The number of processes that killed themselves with SIGKILL, as they do at crash points.
     private(set) var selfKills = 0
-    /// The processes that ended for no known reason, with the end of their logs. One that is stuck ends itself to be
-    /// restarted.
+    /// The processes that exited for no known reason, with the last lines of their logs. These include stuck services,
+    /// which exit in order to be restarted.
     private(set) var unexpectedExits: [String] = []
-    /// Those of them that crashed.
+    /// The unexpected exits that were caused by a signal.
     private(set) var crashes: [String] = []
 
     /// - Parameters:
@@ -100,13 +100,14 @@ actor Supervisor {
         if number == SIGKILL || number == SIGTERM { states[replica]?.signal = number }
     }
 
-    /// Ends a replica, with SIGKILL after 20 s, and waits until its successor is ready.
+    /// Stops a replica with a signal, and waits until its successor is ready. A replica that is still running after 20
+    /// s is killed.
     /// - Parameters:
     ///   - number: SIGTERM or SIGKILL.
     ///   - binary: a new executable for this replica.
     ///   - environment: new settings for this replica.
-    /// - Returns: the seconds until the old process had ended, and from then until the new one was ready; nil if that
-    ///   took longer than `limit`.
+    /// - Returns: the seconds until the old process had exited, and from then until the new process was ready. The
+    ///   second value is nil if the start took longer than `limit`.
     @discardableResult
     func restart(
         _ replica: Replica, by number: Int32 = SIGTERM, binary: String? = nil, environment: [String: String]? = nil,
@@ -133,14 +134,15 @@ actor Supervisor {
     private func isTrue(within limit: Duration, _ condition: () async -> Bool) async -> Bool {
         let end = ContinuousClock.now + limit
         while !isStopping {
-            // The condition comes first, because this process may have stood still until after the end.
+            // The condition is tested before the deadline, because this process may have been suspended past the
+            // deadline.
             if await condition() { return true }
             guard .now < end, (try? await Task.sleep(for: .milliseconds(100))) != nil else { break }
         }
         return false
     }
 
-    /// Removes the settings of single replicas, and restarts those.
+    /// Restarts the replicas that have additional settings, without these settings.
     func resetEnvironments() async {
         for replica in states.keys where states[replica]?.environment.isEmpty == false {
             await restart(replica, environment: [:])
@@ -152,16 +154,16 @@ actor Supervisor {
 
     var replicas: [Replica] { states.keys.sorted { "\($0)" < "\($1)" } }
 
-    /// The process that runs as a replica now, or ran last.
+    /// The replica's current or most recent process.
     func process(of replica: Replica) -> ServiceProcess? { states[replica]?.process }
 
-    /// The service and the process of each replica.
+    /// The service name and the process id of each replica.
     var processes: [(name: String, processes: [Int32])] {
         states.compactMap { replica, state in state.process.map { (replica.service, [$0.id]) } }
     }
 
     /// Waits until all replicas are ready.
-    /// - Throws: ``TestFailure`` with the reason of one that isn't, after `limit`.
+    /// - Throws: ``TestFailure`` with the reason, if a replica is not ready within `limit`.
     func ready(within limit: Duration) async throws {
         let end = ContinuousClock.now + limit
         for replica in replicas {

@@ -4,8 +4,9 @@ import CarameloRuntime
 import Foundation
 
 extension Testbed {
-    /// Injects a fault, and repairs it after its duration, or earlier at `end`.
-    /// - Throws: if the fault can't be injected or repaired. ``repair(_:)`` then repairs it.
+    /// Injects a fault, and repairs it after its duration, or at `end` if that is earlier.
+    /// - Throws: if the fault cannot be injected or repaired. ``repair(_:deletedQueues:_:)`` repairs it at the end of
+    ///   the run.
     func inject(_ step: Schedule.Step, until end: ContinuousClock.Instant) async throws {
         let faultEnd = min(end, .now + .seconds(step.length))
         switch (step.fault, step.target) {
@@ -50,8 +51,8 @@ extension Testbed {
     /// - Throws: `CancellationError` if the run is cancelled. Nothing needs to be repaired then.
     func pause(until end: ContinuousClock.Instant) async throws { try await Task.sleep(until: end, clock: .continuous) }
 
-    /// Restarts a replica with a clock of its own, moves that clock, and restarts the replica with the real one at the
-    /// end.
+    /// Restarts a replica under libfaketime and shifts its clock. At `faultEnd`, restarts the replica with the real
+    /// clock.
     private func moveClock(of replica: Supervisor.Replica, by seconds: Int, until faultEnd: ContinuousClock.Instant)
         async throws
     {
@@ -72,8 +73,8 @@ extension Testbed {
         await supervisor.restart(replica, environment: [:])
     }
 
-    /// Deletes a queue with its messages, but a retry queue only if it is empty, because it holds a command on rare
-    /// occasions.
+    /// Deletes a queue with its messages. A retry queue is deleted only if it is empty, because it occasionally holds a
+    /// command.
     private func delete(_ queue: String) async throws {
         let retrySchedule = RetrySchedule(fast: true)
         if retrySchedule.delays.contains(where: { $0.name == queue }),

@@ -2,12 +2,13 @@ import CarameloContract
 import CarameloHarness
 import CarameloPostgres
 
-/// Routine operations. Each lasts until `meanwhile` returns.
+/// Performs routine operations. Each operation lasts until `meanwhile` returns.
 extension Testbed {
     private static let refusingQueue = Session.queues + "-refusing"
     private static let dropPublication = "SET client_min_messages = error; DROP PUBLICATION IF EXISTS chaos"
 
-    /// - Parameter mayRestart: false beside faults that stop and start PostgreSQL themselves.
+    /// - Parameter mayRestart: whether the operation may restart PostgreSQL. It must be false if other faults stop and
+    ///   start servers.
     func operate(_ step: Schedule.Step, mayRestart: Bool, meanwhile: () async throws -> Void) async throws {
         switch (step.fault, step.target) {
         case (.listenerRefuses, .exchange(let exchange)):
@@ -16,7 +17,7 @@ extension Testbed {
             try await deleteRefusingQueue()
         case (.postgresDumped, _): try await dump(meanwhile)
         case (.postgresPublished, _):
-            // The publication stays until the end of the run, and so meets every later restart.
+            // The publication stays until the end of the run, so every later restart happens with it.
             try await withDatabase {
                 try await $0.execute(script: Self.dropPublication + "; CREATE PUBLICATION chaos FOR ALL TABLES")
             }
@@ -44,7 +45,7 @@ extension Testbed {
     }
 
     /// Sets or removes the connection limit of booking-intake's login. A limit applies only to new connections, so the
-    /// open ones are closed.
+    /// open connections are closed.
     private func limitConnections(to limit: Int?) async throws {
         try await withDatabase { database in
             try await database.execute(script: "ALTER ROLE \(Self.ordinaryLogin) CONNECTION LIMIT \(limit ?? -1)")
@@ -55,7 +56,7 @@ extension Testbed {
         }
     }
 
-    /// Binds a queue without room to all events of an exchange, so that the broker nacks each of them.
+    /// Binds a queue with a maximum length of zero to all events of an exchange, so that the broker nacks each event.
     private func bindRefusingQueue(to exchange: String) async throws {
         let arguments = #"{"x-queue-type": "classic", "x-max-length": 0, "x-overflow": "reject-publish"}"#
         try await system.broker(
@@ -93,7 +94,7 @@ extension Testbed {
         }
     }
 
-    /// Runs `body` with a connection of its own. Closing that connection rolls back an open transaction.
+    /// Runs `body` with a new connection. Closing that connection rolls back an open transaction.
     func withDatabase<Value>(_ body: (PostgresConnection) async throws -> Value) async throws -> Value {
         let database = PostgresConnection(url: databaseURL, applicationName: "nemesis", connectSeconds: 60)
         return try await attempt {

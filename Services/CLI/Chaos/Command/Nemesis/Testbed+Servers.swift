@@ -18,7 +18,8 @@ extension Testbed {
             try await privateServers.cutPower()
             try await pause(until: faultEnd)
             try await privateServers.start()
-            // A start syncs everything. On a slow machine the next cut is due by now, and would find nothing to lose.
+            // Starting the servers syncs all data. On a slow machine the next power cut is already due, and without
+            // this pause it would find no unsynced data to lose.
             try? await supervisor.ready(within: .seconds(20))
             try await pause(until: .now + .seconds(4))
         case .postgresFrozen:
@@ -37,7 +38,7 @@ extension Testbed {
         }
     }
 
-    /// Does what a cluster manager does. Nobody tells the services.
+    /// Kills the primary and promotes the standby, as a cluster manager would. The services are not notified.
     /// - Parameters:
     ///   - delay: the time from the kill to the promotion.
     ///   - end: the end of the run, after which no new standby is needed.
@@ -75,10 +76,10 @@ extension Testbed {
         await database.close()
     }
 
-    /// Takes all of PostgreSQL's connections, including those of the services.
+    /// Occupies all of PostgreSQL's connection slots, after terminating the services' connections.
     private func takeConnections(until faultEnd: ContinuousClock.Instant) async throws {
         let database = PostgresConnection(url: databaseURL, applicationName: "nemesis")
-        // Another one after a failover.
+        // The port is queried because it changes with a failover.
         let port = try await database.query("SELECT inet_server_port()")[0].int(0)
         var taken = (0..<200).compactMap { _ in Socket.login(port) }
         _ = try await database.query(

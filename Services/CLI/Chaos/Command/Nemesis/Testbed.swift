@@ -5,7 +5,7 @@ import Foundation
 /// The system under test: private servers, the services' replicas, and the proxies between them.
 final class Testbed: Sendable {
     let privateServers: PrivateServers
-    /// Takes the place of the single broker.
+    /// The three-node broker, which is used instead of the single broker if it is set.
     let cluster: Cluster?
     let system: TestSystem
     let supervisor: Supervisor
@@ -61,7 +61,8 @@ final class Testbed: Sendable {
         await supervisor.start()
         do {
             try await supervisor.ready(within: .hang)
-            // What was declared now is on the disk before the first power cut.
+            // Starting again syncs the servers' files, so the declarations so far are on disk before the first power
+            // cut.
             if hasPowerCuts { try await privateServers.start() }
         } catch {
             await stop()
@@ -69,14 +70,14 @@ final class Testbed: Sendable {
         }
     }
 
-    /// The broker without a proxy.
+    /// The broker's URL, bypassing the proxies.
     var amqpURL: String { system.amqpURL }
-    /// The database without a proxy.
+    /// The database's URL, bypassing the proxies.
     var databaseURL: String { wiring.databaseURL }
     var environment: [String: String] { system.environment }
 
-    /// The number of messages in each queue, including those in progress, at most two seconds old; nil if the broker
-    /// doesn't answer.
+    /// The number of messages in each queue, including unacknowledged messages; nil if the broker does not respond. The
+    /// numbers are at most two seconds old.
     func backlog() async -> [String: Int]? {
         guard
             let queues = try? await system.broker("GET", "queues/\(system.name)?columns=name,messages")
@@ -126,7 +127,7 @@ final class Testbed: Sendable {
         }
     }
 
-    /// Ends everything and removes all files but the logs.
+    /// Stops all services and servers, and removes all files except the logs.
     func stop() async {
         await supervisor.stop()
         wiring.stop()

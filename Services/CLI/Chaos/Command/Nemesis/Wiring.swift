@@ -14,7 +14,7 @@ struct Route: Hashable, Sendable, CustomStringConvertible {
     static let all = TestSystem.services.map { Route(service: $0, server: "rabbitmq") } + toStores
 }
 
-/// How the replicas reach their servers: directly, or each through proxies of its own.
+/// Connects the replicas to their servers, either directly or through separate proxies for each replica.
 struct Wiring: Sendable {
     private struct RouteProxy {
         let route: Route
@@ -24,12 +24,12 @@ struct Wiring: Sendable {
 
     /// The settings of each replica, with the proxies' addresses instead of the servers'.
     let environments: [Supervisor.Replica: [String: String]]
-    /// The database without a proxy.
+    /// The database's URL, bypassing the proxies.
     let databaseURL: String
     private let routeProxies: [RouteProxy]
 
     /// - Parameters:
-    ///   - standbyPort: PostgreSQL's second port. `DATABASE_URL` then names both.
+    ///   - standbyPort: the port of PostgreSQL's standby. `DATABASE_URL` then names both servers.
     ///   - replicas: the number of replicas of each service.
     ///   - routes: the connections that go through a proxy.
     init(_ system: TestSystem, on servers: Servers, standbyPort: Int?, replicas: Int, proxied routes: Set<Route>) throws
@@ -60,12 +60,12 @@ struct Wiring: Sendable {
         databaseURL = Self.replacing(postgres[0], with: postgres, in: system.databaseURL)
     }
 
-    /// Replaces a server in a URL by one or several others.
+    /// Replaces the address with `port` in a URL by a list of addresses with `ports`.
     private static func replacing(_ port: Int, with ports: [Int], in url: String) -> String {
         url.replacing("127.0.0.1:\(port)/", with: ports.map { "127.0.0.1:\($0)" }.joined(separator: ",") + "/")
     }
 
-    /// Changes the network of all replicas on a route, or of one.
+    /// Sets the network state of a route, for all replicas or for a single replica.
     func set(_ route: Route, _ network: Proxy.Network, onlyOf replica: Supervisor.Replica? = nil) {
         for routeProxy in routeProxies where routeProxy.route == route {
             if replica == nil || routeProxy.replica == replica { routeProxy.proxy.set(network) }

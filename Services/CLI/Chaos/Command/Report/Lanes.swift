@@ -62,7 +62,8 @@ struct Lanes {
     }
 }
 
-/// The part of the system that a fault affects. The plot groups and colours faults by it, in this order.
+/// The part of the system that a fault affects. The plot groups and colours faults by part, in the order of these
+/// cases.
 enum Affected: String, CaseIterable {
     case services
     case clocks
@@ -71,7 +72,7 @@ enum Affected: String, CaseIterable {
     case database = "PostgreSQL"
     case redis = "Redis"
 
-    /// - Parameter fault: a name for `--faults`.
+    /// - Parameter fault: the fault's name, as given to `--faults`.
     init(_ fault: String) {
         self =
             switch fault.split(separator: "-").first {
@@ -84,7 +85,7 @@ enum Affected: String, CaseIterable {
             }
     }
 
-    /// The name of its colour in the CSS.
+    /// The name of the CSS variable with the part's colour.
     var colour: String { "\(self)" }
 
     var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }

@@ -1,7 +1,7 @@
 import CarameloHTML
 import CarameloLanguages
 
-/// The geometry of the timeline's plot: panels below each other with the same time axis. Lengths are in pixels.
+/// The geometry of the timeline's plot, whose stacked panels share one time axis. Lengths are in pixels.
 struct Plot {
     static let left = 190.0
     static let right = 12.0
@@ -19,7 +19,7 @@ struct Plot {
         Self.left + min(max(second, 0), length) / length * (Self.width - Self.left - Self.right)
     }
 
-    /// The labelled seconds, twelve at most.
+    /// The seconds that get a label on the time axis, which they divide into at most twelve intervals.
     var ticks: [Double] {
         let steps: [Double] = [1, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600]
         let step = steps.first { length / $0 <= 12 } ?? (length / 12 / 3600).rounded(.up) * 3600
@@ -43,7 +43,7 @@ struct Plot {
 struct Panel {
     let plot: Plot
     let title: String
-    /// The upper end and the height of the axis, below the title.
+    /// The y coordinate of the top of the axis, which is below the title, and the height of the axis.
     let (top, height): (Double, Double)
     private let scale: (top: Int, step: Int)
 

@@ -46,7 +46,7 @@ extension Report {
         return table(title, head: head, rows: rows)
     }
 
-    /// The page shows this many findings. `report.json` has all.
+    /// The maximum number of findings on the page. `report.json` has all findings.
     static let shownFindings = 200
 
     static func findings(_ findings: [Verdict.Finding]) -> HTML {

@@ -1,7 +1,7 @@
 import CarameloHTML
 import CarameloHarness
 
-/// Makes the page of a run.
+/// Builds the HTML report of a run.
 enum Report {
     static func page(_ verdict: Verdict) -> Page {
         Page(title: verdict.sentence, style: style) {
@@ -24,7 +24,7 @@ enum Report {
         }
     }
 
-    /// The CSS in addition to that of all pages.
+    /// The CSS that this report adds to the common style sheet.
     static let style: StaticString = """
         :root { --confirmed: #0b5cad; --outcomes: #d2600a; --backlog: #8b6fd0;
           --services: #c0322b; --broker: #d2600a; --database: #2563c9; --redis: #b0308f; --network: #0b7f77; --clocks: #6b6660; }

@@ -1,7 +1,7 @@
 import CarameloLanguages
 import CarameloModel
 
-/// What became of the trips of a run. The property names are keys of `report.json`.
+/// The results of a run's trips. The property names are keys of `report.json`.
 struct TripCounts: Codable, Sendable {
     let trips: Int
     /// The changes, cancellations and exchanges that were refused.
@@ -33,6 +33,6 @@ struct TripCounts: Codable, Sendable {
         ]
     }
 
-    /// Such as `60 trips, 0 half applied`.
+    /// A summary such as `60 trips, 0 half applied`.
     var sentence: String { "\(NumberFormat.count(trips, "trip")), \(NumberFormat.count(partial)) half applied" }
 }

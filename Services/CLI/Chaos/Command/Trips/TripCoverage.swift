@@ -5,9 +5,9 @@ import CarameloModel
 
 /// Whether a run can check trips and the ledger. Releases up to 0.5 have neither.
 struct TripCoverage: Sendable {
-    /// Why no trips are sent; nil if they are.
+    /// The reason why no trips are sent; nil if trips are sent.
     private(set) var withoutTrips: String?
-    /// Why the ledger is not compared; nil if it is.
+    /// The reason why the ledger is not compared; nil if it is compared.
     private(set) var withoutLedger: String?
 
     /// - Parameter timeout: how long to wait for each reply of an existing installation.
@@ -25,10 +25,10 @@ struct TripCoverage: Sendable {
         withoutLedger = try await Self.obstacle(to: [RoutingKey.querySales], at: amqpURL, timeout: timeout)
     }
 
-    /// Sends an invalid message with each key, which has no effect except its refusal.
-    /// - Returns: why the first unusable key cannot be used; nil if all keys can.
+    /// Tests each routing key with an invalid message, which has no effect except that it is refused.
+    /// - Returns: the reason why the first unusable key cannot be used; nil if all keys are usable.
     private static func obstacle(to keys: [String], at amqpURL: String, timeout: Duration) async throws -> String? {
-        // A separate client, because the broker closes the channel of a forbidden message.
+        // This needs a separate client, because the broker closes the channel after a forbidden message.
         let client = BookingClient(addresses: try BrokerAddresses.find(option: amqpURL), name: "caramelo-chaos-trips")
         var obstacle: String?
         for key in keys where obstacle == nil {

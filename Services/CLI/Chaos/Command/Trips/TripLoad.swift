@@ -1,9 +1,9 @@
 import CarameloChecking
 import CarameloModel
 
-/// Books and services trips beside the main load.
+/// Books and modifies trips concurrently with the main load.
 struct TripLoad: Sendable {
-    /// A trip begins after this many other commands.
+    /// One trip begins for each batch of this many commands of the main load.
     static let commandsPerTrip = 100
 
     let sender: TripSender

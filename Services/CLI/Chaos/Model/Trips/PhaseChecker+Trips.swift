@@ -57,7 +57,8 @@ extension PhaseChecker {
         return view
     }
 
-    /// A new departure is also announced as a change, with the same details as before.
+    /// Checks the `booking.changed` events of a trip. Events that repeat the previous details are ignored, because a
+    /// new departure time is also published as a change.
     private mutating func checkPublishedChanges(_ state: TripState) {
         for (id, versions) in state.versions {
             guard let changes = phase.traces[id]?.changes else { continue }
@@ -71,8 +72,8 @@ extension PhaseChecker {
         }
     }
 
-    /// Checks the prices and reasons, and adds the trip to the oracle. It adopts what is stored, so that one error is
-    /// not reported again for every figure.
+    /// Checks the prices and the reasons for rejections, and adds the trip to the oracle. The stored state is adopted,
+    /// so that one error is not reported again for every statistic.
     private mutating func adopt(_ state: TripState, of trip: Trip) {
         after.flights.merge(state.flights) { $1 }
         for (id, flight) in state.flights { schedules[id, default: []].insert(flight) }

@@ -1,7 +1,8 @@
-/// The commands that book and service one trip, and what their sender has received (contract, "Trips").
+/// The commands that book and then modify one trip, with the replies that their sender has received.
 ///
-/// A trip schedules its own flights, and no other command refers to these flights or to its bookings. Each command
-/// therefore has one correct effect. A command that is refused stays refused, so a late duplicate has no effect either.
+/// A trip schedules its own flights, and no other command refers to these flights or to the trip's bookings. Each
+/// command therefore has one correct effect. A command that is refused stays refused, so a late duplicate has no effect
+/// either.
 package struct Trip: Sendable, Hashable {
     /// Commands that are published on one channel without waiting. The next round begins when all have a reply and no
     /// booking is pending. Each command shares a booking with its predecessor, so their order is guaranteed.
@@ -9,7 +10,7 @@ package struct Trip: Sendable, Hashable {
         package var links: [Chain.Link]
         /// The first reply to each link, by its index.
         package var replies: [Int: Reply] = [:]
-        /// A command may have been delivered twice, so a reply may be the reply to a duplicate.
+        /// Whether a command may have been delivered twice, in which case a reply may belong to the duplicate.
         package var isDisturbed = false
         /// The reply to a `query.trip` that was sent together with the commands.
         package var during: TripView?
@@ -23,7 +24,7 @@ package struct Trip: Sendable, Hashable {
     package var id: String
     /// The fare of the trip's destination, which does not change.
     package var fare: Fare
-    /// The keys end in the publisher's name.
+    /// Whether the routing keys end in the publisher's name.
     package var isNamed: Bool
     package var rounds: [Round] = []
 
@@ -45,8 +46,9 @@ package struct Trip: Sendable, Hashable {
     /// The requests that must be stored, including those of rejected exchanges.
     package var requestIDs: [String] { finalState.sales.flatMap { $0.map(\.id) } }
 
-    /// Marks as pending the bookings that may be between their confirmation and a remembered cancellation, which are
-    /// two transactions. These are the bookings that the last round both requests and cancels.
+    /// Marks as pending the bookings that the last round both requests and cancels, if the view shows them as
+    /// confirmed. A booking that is cancelled while pending is first confirmed and then cancelled, in two transactions,
+    /// so a view may show the state in between.
     package func markingPending(in view: TripView) -> TripView {
         var before = self
         before.rounds = rounds.dropLast()
@@ -86,7 +88,7 @@ package struct TripView: Sendable, Hashable, CustomStringConvertible {
 
     package init() {}
 
-    /// Whether this view can be a view of a state. A pending booking shows only that it exists.
+    /// Whether this view is consistent with a state. A pending booking only has to exist in the state.
     func shows(_ state: TripView) -> Bool {
         groupID == state.groupID && pending.allSatisfy { state.members[$0] != nil }
             && members == state.members.filter { !pending.contains($0.key) }

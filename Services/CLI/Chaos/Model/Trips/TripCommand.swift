@@ -1,6 +1,6 @@
 /// A valid command about several bookings of a trip, or about the seats for an exchange.
 package enum TripCommand: Sendable, Hashable {
-    /// A `trip.change`. Nil fields are left out.
+    /// A `trip.change`. Fields that are nil are omitted from the message.
     case change([String], Details)
     /// A `trip.cancel`.
     case cancel([String])

@@ -1,14 +1,15 @@
-/// A trip with its flights, and the rules for one command about the trip (contract, "Trips").
+/// Models a trip with its flights, and applies the contract's rules for trip commands to it.
 package struct TripState: Sendable {
     /// What `query.trip` must return.
     package private(set) var view = TripView()
     package private(set) var flights: [String: ScheduledFlight] = [:]
-    /// The requests of each group and exchange that is stored, whether accepted or rejected.
+    /// The requests of each stored single request, group and exchange, whether accepted or rejected.
     package private(set) var sales: [[SentRequest]] = []
     /// The requests of the rejected exchanges. They are not part of the trip.
     package private(set) var rejected: [String] = []
-    /// Each booking as it was requested, and after each of its changes.
+    /// The details of each booking as requested, and after each of its changes.
     private(set) var versions: [String: [Details]] = [:]
+    /// The amounts of each accepted booking, by request id.
     package private(set) var paid: [String: Amounts] = [:]
     /// The message ids of the changes that have taken effect.
     private var applied: Set<String?> = []
@@ -29,7 +30,7 @@ package struct TripState: Sendable {
         request.amounts(at: withFlight(request).flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
     }
 
-    /// A replacement without a flight has the flight of the booking that it replaces.
+    /// Gives a replacement that names no flight the flight of the booking that it replaces.
     private func withFlight(_ request: SentRequest) -> SentRequest {
         var request = request
         if request.flight == nil { request.fields["flight_id"] = formerFlight(of: request).map(Value.text) }
@@ -69,7 +70,8 @@ package struct TripState: Sendable {
             }
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             sell(requests)
-        // The limit is a setting. The exchange has the same result without its hold, because nobody competes.
+        // The limit on holds is a setting, so a refusal is allowed. The exchange has the same result without its hold,
+        // because no other booking competes for the seats.
         case .trip(.hold): return [.done, .refused("too_many_holds")]
         default: break
         }
