@@ -21,7 +21,7 @@ extension CheckerTests {
                 outcome.amounts?.total += 1
             }
         },
-        Flaw("another departure than its flight's", "unexpected", "a") { run in
+        Flaw("a departure that differs from the flight's", "unexpected", "a") { run in
             run.observed.bookings["a"]?.flight = "F"
             run.observed.bookings["a"]?.departs = 4_081_312_800_001
         },
@@ -62,7 +62,7 @@ extension CheckerTests {
             entry.reply = .done
             run.history.load.append(entry)
         },
-        Flaw("a wrong answer to a twin", "unexpected", "a") { run in
+        Flaw("a wrong reply to a duplicate", "unexpected", "a") { run in
             run.change("a") { entry in
                 if entry.planned.kind == .duplicate { entry.reply = .refused("request_id_reused") }
             }
@@ -118,10 +118,10 @@ extension CheckerTests {
             $0.changeReports { $0["total_collected"] += 1 }
         },
         Flaw("a cancellation not counted", "lost", "report") { $0.changeReports { $0["bookings_cancelled"] = 0 } },
-        Flaw("a wrong figure of one day", "lost", "report on 2026-11-18") { run in
+        Flaw("a wrong count for one day", "lost", "report on 2026-11-18") { run in
             run.observed.reports[.init(days: "2026-11-18"..."2026-11-18")]?["pets"] = 0
         },
-        Flaw("a wrong figure of one destination", "unexpected", "report of Isla") { run in
+        Flaw("a wrong sum for one destination", "unexpected", "report of Isla") { run in
             run.observed.reports[.init("Isla")]?.lines[0].tax += 1
         },
         Flaw("a rejection counted under another reason", "duplicated", "report") {
@@ -140,7 +140,7 @@ extension CheckerTests {
         Flaw("a customer without a confirmed booking", "unexpected", "maria@example.com") { run in
             run.observed.customers["maria@example.com"] = .init(points: 500, bookings: 0)
         },
-        Flaw("a seat that is not given back", "duplicated", "F") { $0.observed.flights["F"]?.taken = 2 },
+        Flaw("a seat that is not released", "duplicated", "F") { $0.observed.flights["F"]?.taken = 2 },
         Flaw("a missing seat", "lost", "F") { $0.observed.flights["F"]?.taken = 0 },
         Flaw("a missing flight", "lost", "F") { $0.observed.flights["F"] = nil },
         Flaw("a wrong fare", "unexpected", "Isla") { $0.observed.destinations["Isla"]?.base += 1 },
@@ -148,7 +148,7 @@ extension CheckerTests {
 
     private static let deadLetters = [
         Flaw("a missing dead letter", "lost", "not json") { $0.observed.deadLetters = [] },
-        Flaw("a good message among the dead letters", "bystander", "{\"request_id\": \"a\"") { run in
+        Flaw("a valid message among the dead letters", "bystander", "{\"request_id\": \"a\"") { run in
             let body = run.history.load[0].planned.command.body
             run.observed.deadLetters.append(.init(body))
         },
@@ -156,7 +156,7 @@ extension CheckerTests {
             run.observed.deadLetters.append(.init(SampleRun.unreadableBody))
         },
         Flaw("an unknown dead letter", "bystander", "?") { $0.observed.deadLetters.append(.init([63])) },
-        Flaw("an answered command among the dead letters", "bystander", "{\"destination\"") { run in
+        Flaw("a command with a reply among the dead letters", "bystander", "{\"destination\"") { run in
             let change = DestinationChange("Isla", Fare(base: -1, tax: 0, petTax: 0))
             var entry = SampleRun.entry(.refused, .set(change))
             (entry.planned.wantsReply, entry.reply) = (true, .refused("invalid_request"))

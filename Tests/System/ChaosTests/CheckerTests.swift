@@ -108,7 +108,7 @@ struct CheckerTests {
         #expect(run.checked.findings.map(\.kind) == ["lost"])
     }
 
-    @Test("expects a cancellation without a request as a dead letter, unless it can be answered")
+    @Test("expects a cancellation without a request as a dead letter, unless it has a reply_to")
     func nothingToCancel() {
         var run = SampleRun()
         run.history.load.append(SampleRun.entry(.cancel, .cancel("none")))
@@ -130,7 +130,7 @@ struct CheckerTests {
         #expect(!run.checked(afterDeletionOf: ["candy-accounting.confirmed"]).findings.isEmpty)
     }
 
-    @Test("judges 5,000 requests")
+    @Test("checks 5,000 requests")
     func long() {
         var run = SampleRun()
         for number in 6..<5_006 {

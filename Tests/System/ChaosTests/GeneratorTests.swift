@@ -61,7 +61,7 @@ struct GeneratorTests {
         #expect(cancelled.count > 100)
     }
 
-    @Test("add no dead letters to a system that runs elsewhere")
+    @Test("add no dead letters to an existing installation")
     func withoutDeadLetters() {
         for planned in commands(4, hasDeadLetters: false) {
             #expect(planned.kind != .unreadable && planned.kind != .refused)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import caramelo_chaos
 
-@Suite("Chaos: health against progress")
+@Suite("Chaos: health checks compared with progress")
 struct HealthSampleTests {
     /// A minute of samples. Bookings always make progress.
     private func run(

@@ -13,7 +13,7 @@ struct OutcomeTimeTests {
         #expect(Verdict.Latency(of: []) == nil)
     }
 
-    @Test("are judged by the worst ten seconds")
+    @Test("include the p99 of the worst ten seconds")
     func worstTenSeconds() throws {
         let fast = (0..<1000).map { (begun: Double($0) / 10, seconds: 0.1) }
         let slow = (0..<5).map { (begun: 40 + Double($0), seconds: 3.0) }

@@ -31,7 +31,7 @@ struct ReportTests {
         #expect(uncounted.sentence == "180,231 commands, 173 kills: 1 finding")
     }
 
-    @Test("describes the course of the run")
+    @Test("summarises the run")
     func summary() {
         let run = verdict { verdict in
             verdict.timeline.faults = [
@@ -113,7 +113,7 @@ struct ReportTests {
         #expect(numbers.allSatisfy { (0...Plot.width).contains($0) })
     }
 
-    @Test("fills short gaps between readings of the backlog, but shows when the broker did not answer")
+    @Test("fills short gaps between readings of the backlog, but shows when the broker did not respond")
     func backlog() {
         let (rare, silent): ([Int?], [Int?]) = ([nil, 5, nil, nil, nil, 7, nil], [5, nil, nil, nil, nil, 7])
         #expect(Report.bridged(rare) == [nil, 5, 5, 5, 5, 7, nil])

@@ -29,7 +29,7 @@ struct ScheduleTests {
         }
     }
 
-    @Test("cuts off both services in both ways within 28 s, and fails over repeatedly", arguments: 1...10)
+    @Test("cuts off both services, with resets and silently, within 28 s, and fails over repeatedly", arguments: 1...10)
     func shortRun(seed: Int) {
         let steps = lines(UInt64(seed), seconds: 28, faults: [.cutOff, .postgresFailover])
         let cuts = steps.compactMap { $0.split(separator: "cut-off: the busiest ").dropFirst().first }

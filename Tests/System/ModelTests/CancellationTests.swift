@@ -1,7 +1,7 @@
 import CarameloModel
 import Testing
 
-@Suite("Oracle: cancellations and twins")
+@Suite("Oracle: cancellations and duplicates")
 struct CancellationTests {
     private let request = Sample.request("a", ["flight_id": .text("F")])
 
@@ -13,7 +13,7 @@ struct CancellationTests {
             ]))
     }
 
-    @Test("takes back what the booking added, but not the first 500 points and the registration")
+    @Test("reverses the booking, but keeps the 500 bonus points and the customer")
     func reversesBooking() throws {
         var oracle = try booked()
         #expect(oracle.statistics()["candies"] == 3)
@@ -33,7 +33,7 @@ struct CancellationTests {
         #expect(oracle.seatsTaken(on: "F") == 0)
     }
 
-    @Test("has one correct answer if nothing else is in flight")
+    @Test("has one correct reply if nothing else is in flight")
     func replies() throws {
         let oracle = try booked()
         for reply in [Reply.refused("not_found"), .refused("not_confirmed"), .superseded] {
@@ -51,7 +51,7 @@ struct CancellationTests {
         #expect(copy.check([(.cancel("c"), .done)]).count == 1)
     }
 
-    @Test("has the name as it was corrected")
+    @Test("has the corrected name")
     func correctedName() throws {
         var oracle = try booked()
         #expect(oracle.check([(.correct("a", name: "Ana", revision: 1), .done)]).isEmpty)
@@ -75,7 +75,7 @@ struct CancellationTests {
         #expect(oracle.check(phase).count == 1)
     }
 
-    @Test("may be published before its request, and the answer tells whether it missed that")
+    @Test("may be published before its request, and then its reply must match the outcome")
     func race() {
         let free = Sample.request("a")
         let endings: [(Reply, Outcome, Bool)] = [
@@ -99,7 +99,7 @@ struct CancellationTests {
         #expect(oracle.check(commands, ["a": Sample.confirmed(free)]).map(\.kind) == [.misordered, .lost])
     }
 
-    @Test("other contents with a known id become a dead letter, unless they can be answered")
+    @Test("a different request with a known id becomes a dead letter, unless it has a reply_to")
     func reusedID() throws {
         let other = Sample.request("a", ["passenger_age": .integer(10)])
         var oracle = try booked()
@@ -109,7 +109,7 @@ struct CancellationTests {
         #expect(oracle.deadLetters == [other.body])
     }
 
-    @Test("a twin gets the booking as its answer; other contents with the same id get only request_id_reused")
+    @Test("a duplicate gets the booking as its reply, and a different request with its id gets request_id_reused")
     func duplicates() throws {
         let other = Sample.request("a", ["passenger_age": .integer(10)])
         let confirmed = Sample.confirmed(request)
@@ -125,7 +125,7 @@ struct CancellationTests {
         }
     }
 
-    @Test("if two contents with one id arrive together, one is accepted and the other refused")
+    @Test("if two different requests with one id arrive together, one is accepted and the other refused")
     func conflictingRequests() {
         let one = Sample.request("a")
         let two = Sample.request("a", ["passenger_age": .integer(40)])

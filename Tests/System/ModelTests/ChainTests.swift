@@ -38,7 +38,7 @@ struct ChainTests {
 
     private func renaming(_ names: String...) -> [Command] { names.map { .correct("a", name: $0) } }
 
-    @Test("demands the order in the events, also if the final state is right")
+    @Test("requires the events in order, even if the final state is correct")
     func events() {
         let sent = chain(renaming("A", "B", "C", "A"))
         #expect(check(sent, ["A", "B", "C", "A"].map { named($0) }).kinds == [])
@@ -64,7 +64,7 @@ struct ChainTests {
         #expect(check(sent, [named("A")]).kinds == [.lost])
     }
 
-    @Test("a repeated change is answered as one, and undoes nothing")
+    @Test("a repeated change gets the reply repeated, and undoes nothing")
     func repeated() {
         var sent = chain(renaming("A", "B"), replies: [.done, .done, .repeated])
         sent.chain.links.append(sent.chain.links[1])
@@ -75,7 +75,7 @@ struct ChainTests {
         #expect(check(sent, [named("A"), named("B")]).kinds == [.unexpected])
     }
 
-    @Test("only a cancellation without a name may pass a change", arguments: [false, true])
+    @Test("only a cancellation without a publisher name may overtake a change", arguments: [false, true])
     func passing(isNamed: Bool) {
         let change = Command.correct("a", name: "A")
         let sent = chain([change, .cancel("a")], isNamed: isNamed)
@@ -87,7 +87,7 @@ struct ChainTests {
         #expect(check(sent, [named("A")]).kinds == [.misordered])
     }
 
-    @Test("copies from a lost channel may come late, but not before what had been confirmed")
+    @Test("copies from a lost channel may arrive late, but not before the confirmed links")
     func resent() {
         var sent = chain(renaming("A", "B", "C"))
         sent.resentFrom = 2

@@ -20,7 +20,7 @@ struct DecisionTests {
         #expect(oracle.statistics()["total_collected"] == 52_500_000)
     }
 
-    @Test("wrong amounts, points, names, a second first booking and missing outcomes are noticed")
+    @Test("wrong amounts, points, names, a second first booking and missing outcomes are detected")
     func wrong() {
         let request = Sample.request("a")
         var outcomes = Array(repeating: Sample.confirmed(request), count: 5)

@@ -1,7 +1,7 @@
 import CarameloModel
 import Testing
 
-@Suite("Oracle: flights that have left or are cancelled")
+@Suite("Oracle: departed and cancelled flights")
 struct EndedFlightTests {
     private let end = Command.end(flight: "F", moveTo: ["G"])
 
@@ -21,7 +21,7 @@ struct EndedFlightTests {
         return (try #require(oracle), cancellations)
     }
 
-    @Test("a child stays with the adults of its address", arguments: [8, 40])
+    @Test("a child stays with the adults who have the same e-mail address", arguments: [8, 40])
     func families(age: Int) throws {
         let (oracle, cancellations) = try booked(secondAge: age)
         var copy = oracle
@@ -48,7 +48,7 @@ struct EndedFlightTests {
         #expect(!isCorrect("G", "G"))
     }
 
-    @Test("a flight that has left keeps its passengers, unless it is cancelled by force; they may comment then")
+    @Test("a departed flight can only be cancelled with force, after which its passengers may comment")
     func departed() throws {
         let (start, cancellations) = try booked(secondAge: 8)
         var oracle = start

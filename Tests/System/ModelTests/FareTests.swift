@@ -25,7 +25,7 @@ struct FareTests {
         }
     }
 
-    @Test("times are read by RFC 3339")
+    @Test("times are parsed according to RFC 3339")
     func times() {
         #expect(TimeParser.milliseconds("1970-01-01T00:00:00Z") == 0)
         #expect(TimeParser.milliseconds("1969-12-31T23:59:59.5Z") == -500)

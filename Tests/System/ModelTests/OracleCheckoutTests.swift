@@ -78,7 +78,7 @@ struct OracleCheckoutTests {
         #expect(findings([buyer(firm, 4...5, as: holder(release: 2...3))], priceChanged(to: 26_750_000)).isEmpty)
     }
 
-    @Test("nobody is confirmed at another price than expected")
+    @Test("a request is never confirmed at a price other than its expected total")
     func firmPrice() {
         #expect(findings([buyer(firm, 0...1)], confirmed(at: Self.raised)).contains(.mispriced))
         #expect(findings([buyer(plain, 0...1)], confirmed(at: Self.raised)).isEmpty)

@@ -1,7 +1,7 @@
 import CarameloModel
 import Testing
 
-@Suite("Oracle: records of another system")
+@Suite("Oracle: records of a previous system")
 struct RecordTests {
     private static let amounts = Amounts(base: 100, discount: 40, tax: 7, petTax: 0, total: 67)
     private let record = SentRecord(Sample.request("a"), confirmedAt: "2025-01-01T10:00:00Z", amounts)
@@ -14,7 +14,7 @@ struct RecordTests {
         return outcome
     }
 
-    @Test("count as they were, once, without points, and a cancellation takes them back")
+    @Test("count once with their original amounts and no points, until they are cancelled")
     func once() {
         var oracle = Oracle()
         #expect(oracle.check([(.record(record), .done), (.record(record), .done)], ["a": stored()]).isEmpty)

@@ -32,7 +32,7 @@ struct ReportStatisticsTests {
         }
     }
 
-    @Test("of one destination whose fare never changed the sums follow from the counts")
+    @Test("the sums follow from the counts for a destination whose fare never changed")
     func oneDestination() {
         let fare = Fare(base: 100, tax: 7, petTax: 30)
         var statistics = ReportStatistics(
@@ -45,7 +45,7 @@ struct ReportStatisticsTests {
         #expect(statistics.contradictions(Rules(), fare: fare).count == 2)
     }
 
-    @Test("figures that can only grow must not shrink")
+    @Test("counts that can only grow must not shrink")
     func later() {
         var later = whole
         later["bookings_confirmed"] = 2

@@ -74,7 +74,7 @@ struct SeatTests {
         }
     }
 
-    @Test("seats change in the order of revisions, and never below the taken ones")
+    @Test("seats change in the order of revisions, and never drop below the taken seats")
     func changes() {
         var oracle = oracle(seats: 3)
         let (commands, outcomes) = rush(2, confirmed: 2)
