@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// The queues of booking-intake, each with its handler.
+/// Connects each queue of booking-intake to the handlers of its messages.
 struct Handlers: Sendable {
     let logins: Logins
     let rebuilds: Rebuilds
@@ -12,7 +12,7 @@ struct Handlers: Sendable {
     private let clock: LocalClock
     private let counters = BookingCounters()
 
-    /// - Parameter clock: has the time zone of the days in lists.
+    /// - Parameter clock: defines the time zone in which queries interpret dates.
     init(store: BookingStore, clock: LocalClock, retrySchedule: RetrySchedule, failoverTime: Duration) {
         self.store = store
         self.clock = clock
@@ -51,7 +51,7 @@ struct Handlers: Sendable {
                 batches: QueueName.prices, reading: BookingPriced.init(bodyOf:), thread: .ownPublisher,
                 begin: store.warmUpForPrices, handle: prices.handle),
             Subscription(QueueName.replays, handlers: handlers, batchLimit: 1),
-            // The batch size is 1, so that a slow search delays no other reply. Turns need a prefetch.
+            // The batch size is 1, so that a slow search delays no other reply. Fair queuing needs a larger prefetch.
             Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
             Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }

@@ -8,7 +8,7 @@ extension Handlers {
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
         let monitor = InboxMonitor(inbox: inbox)
         let registry = ConsumerRegistry(store: store)
-        // While one executor waits for the broker, the other uses the database.
+        // There are two executors, so that one can use the database while the other waits for the broker.
         var second = executor
         second.takesSuspects = false
         let executors = [executor, second].map { executor in

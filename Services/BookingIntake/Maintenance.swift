@@ -4,7 +4,7 @@ import CarameloRuntime
 import Glibc
 import Logging
 
-/// The options with which booking-intake does one job for an operator, and ends.
+/// The command-line options with which booking-intake performs one maintenance task and exits.
 struct Maintenance: ParsableArguments {
     @Flag(
         help: "Publish the commands in the inbox to their queues, and exit. Use it before a rollback to 0.3 or earlier."
@@ -27,13 +27,13 @@ struct Maintenance: ParsableArguments {
         if [returnCommands, publishSince != nil, lostSince != nil].count(where: { $0 }) > 1 {
             throw ValidationError("Give only one of --return-commands, --publish-since and --lost-since.")
         }
-        // A mistyped year would make the booking numbers longer for good.
+        // A mistyped year would skip so many booking numbers that all future numbers would be longer.
         if let lostSince, lostSince < Timestamp.now.advanced(bySeconds: -5 * 365 * 86_400) {
             throw ValidationError("--lost-since is more than five years ago.")
         }
     }
 
-    /// Nil if no job is asked for.
+    /// The plan for the requested task; nil if no maintenance option is given.
     func plan(_ inbox: CommandInbox) -> ServicePlan? {
         let store = inbox.store
         if returnCommands {
@@ -57,7 +57,7 @@ struct Maintenance: ParsableArguments {
         }
     }
 
-    /// Consumes nothing, and ends the process after the job.
+    /// A plan that consumes no queue, runs the job, and exits with status 0 or 1.
     private static func plan(
         _ store: BookingStore, done: String, failed: String,
         job: @escaping @Sendable (BrokerAccess) async throws -> Logger.Metadata

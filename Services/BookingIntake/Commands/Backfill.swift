@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloRuntime
 
-/// `booking.record`: backfills bookings that another system has confirmed. They are stored as they were, and counted in
-/// the statistics. Nobody is notified, and they take no seat and earn no points.
+/// Handles `booking.record`, which imports a booking that another system has confirmed. The booking is stored with its
+/// original values, and counts in the statistics. It causes no notification, takes no seat and earns no points.
 struct Backfill: Sendable {
     let store: BookingStore
 

@@ -3,13 +3,13 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What booking-intake knows of mails. notifier sends them.
+/// Handles `booking.resend` and `mail.reported`. The mails themselves are sent by notifier.
 struct Mails: Sendable {
     let store: BookingStore
 
     var handlers: [Handler] { [Handler(\.bookingResend, resend), Handler(batches: \.mailReported, storeReports)] }
 
-    /// `booking.resend`: hands the booking, as it is now, to notifier.
+    /// `booking.resend`: asks notifier to mail the current state of the booking.
     private func resend(_ command: Received<BookingResend>) async throws -> Disposition {
         let requestID = command.message.requestID
         guard let booking = try await store.booking(requestID) else { throw CommandReply.notFound(.booking(requestID)) }
@@ -20,7 +20,7 @@ struct Mails: Sendable {
         guard booking.email != nil, var outcome = booking.latest else {
             throw CommandReply.failed(.notConfirmed, "the booking has no address")
         }
-        // Points stay with the address under which the booking was confirmed.
+        // The points belong to the address under which the booking was confirmed, so a new address is not told of them.
         if let first = booking.decision?.details, first.email?.lowercased() != booking.email?.lowercased() {
             outcome.loyaltyPoints = nil
         }
@@ -32,8 +32,9 @@ struct Mails: Sendable {
             replies: Reply.to(command.delivery, CommandReply.done))
     }
 
-    /// The same for each delivery of a command, and when its sender repeats it: that has a new timestamp and may have a
-    /// new correlation id. A command without any id can't be told from the next, so its id is random.
+    /// The id by which notifier deduplicates the mail. It is the same for every delivery of a command. It also stays
+    /// the same if the sender repeats the command with a new timestamp or correlation id, so the message id takes
+    /// precedence. A command without any id cannot be distinguished from a new command, and gets a random id.
     private static func id(of command: Received<BookingResend>) -> String {
         let message = command.delivery.message
         let ids = [message.messageID ?? "", message.correlationID ?? ""]
@@ -42,7 +43,7 @@ struct Mails: Sendable {
         return String(ContentHash(of: parts.map { Array($0.utf8) }).bits, radix: 16)
     }
 
-    /// `mail.reported`: stores the reports for the history. Duplicates, and those of unknown bookings, are dropped.
+    /// `mail.reported`: stores the reports for the history. Duplicates and reports about unknown bookings are dropped.
     private func storeReports(_ batch: [Received<MailReports>]) async throws -> [Disposition] {
         let reports = batch.flatMap(\.message.mails)
         let input = [

@@ -1,5 +1,5 @@
-/// A text that is a key in the database. It is compared by bytes, as PostgreSQL does. Swift's `String` would treat
-/// two Unicode forms of é as equal.
+/// A string that is used as a database key, and compared byte by byte as in PostgreSQL. Swift's `String` would treat
+/// the two Unicode forms of é as equal.
 struct StoredKey: Hashable {
     let text: String
 

@@ -4,8 +4,8 @@ import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
 
-/// The broker users that have published. No program may claim such a name in its `app_id`: its bookings would be
-/// counted as that publisher's, and their outcomes would go to that publisher.
+/// The names of the broker users that have published a message. Another program must not claim such a name in its
+/// `app_id`, because its bookings would be attributed to that publisher, who would also receive their outcomes.
 final class Logins: KnownLogins {
     private let store: BookingStore
     private let names = Locked<Set<String>>([])

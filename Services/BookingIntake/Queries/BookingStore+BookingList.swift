@@ -4,11 +4,13 @@ import CarameloRuntime
 import CarameloTime
 
 extension BookingStore {
-    /// The most entries on a page of bookings, flights, passengers or destinations.
+    /// The maximum number of entries on a page of bookings, flights, passengers or destinations.
     static let maxPageSize = 300
-    /// The most bookings that are scanned for one page. A publisher may have few among very many.
+    /// The maximum range of booking numbers that is scanned for one page, because only a few of very many bookings may
+    /// match the filter.
     private static let maxScan = 100_000
-    /// Booking numbers grow with time, except among concurrent transactions. No transaction takes this many seconds.
+    /// A margin in seconds for the search by date. Booking numbers increase with time, except among concurrent
+    /// transactions, and no transaction takes this long.
     private static let maxSkew = 600
 
     /// A page of bookings, by number.
@@ -49,7 +51,8 @@ extension BookingStore {
         return BookingList(bookings: lines, next: reached < last ? "\(reached)" : nil)
     }
 
-    /// Binary search for the first booking stored at `time` or later. Without one, the number after the last booking.
+    /// Binary search for the first booking stored at `time` or later. If there is no such booking, returns the number
+    /// after the last booking.
     private func number(at time: Timestamp) async throws -> Int {
         var low = 0
         var high = try await lastBooking() + 1

@@ -35,7 +35,8 @@ extension BookingStore {
     /// The statistics of the comments for a report: in total, and for each of its periods.
     func commentStatistics(_ query: ReportQuery, _ clock: LocalClock) async throws -> OpinionAnswer {
         let publisher = PostgresBinding(.text(query.publisher))
-        // With periods, group by the half hour: in the report's time zone a day begins at a full hour or at half past.
+        // If the report has periods, the rows are grouped by half hour, because a day in the report's time zone begins
+        // on the hour or at half past.
         let rows = try await run(
             """
             SELECT CASE WHEN \(query.by != nil)::boolean

@@ -10,28 +10,31 @@ extension BookingStore {
             email: query.email, loyaltyPoints: try row.int("points"), bookings: try row.int("bookings"))
     }
 
-    /// A customer whose address came only by `booking.change`. The points stay with the address that has earned them.
+    /// Looks up an address that bookings have received only through `booking.change`. Such a customer has no points,
+    /// because points stay with the address that earned them.
     private func customer(correctedTo address: String) async throws -> CustomerAnswer? {
         guard try await isBuilt(.addresses) else { return nil }
         var sold: [StoredBooking] = []
         var below: Int? = .max
-        // An address may have any number of rejected requests.
+        // The search is bounded, because an address may have any number of rejected requests.
         for _ in 1...10 {
             guard let number = below else { break }
             let found = try await candidates(forAddress: address, below: number)
             sold += found.bookings.filter { $0.has(address: address) && [.confirmed, .cancelled].contains($0.status) }
             below = found.nextUpperBound
         }
-        // Without a correction, the address has got its first confirmation just now.
+        // A booking that was requested with this address must have been confirmed just after the lookup in `customers`,
+        // and is ignored.
         let corrected = sold.filter { $0.customer != address.lowercased() }
         if corrected.isEmpty { return nil }
         return CustomerAnswer(email: address, loyaltyPoints: 0, bookings: corrected.count { $0.status == .confirmed })
     }
 
-    /// The confirmed bookings of which the rows of an import may be duplicates, among each customer's latest.
+    /// Finds the confirmed bookings that the rows of an import may duplicate. Only each customer's latest bookings are
+    /// searched.
     ///
-    /// A request matches a booking of the last 30 days with the same destination and flight. A record of another
-    /// system matches a booking with the same destination and confirmation time.
+    /// A request matches a booking of the last 30 days with the same destination and flight. A record of another system
+    /// matches a booking with the same destination and confirmation time.
     func possibleDuplicates(of rows: [AlikeQuery.Row]) async throws -> [AlikeAnswer.Booking] {
         let emails = rows.map { $0.email.lowercased() }
         let confirmedAt = PostgresBinding(.times(rows.map(\.confirmedAt)))

@@ -9,7 +9,7 @@ extension BookingStore {
         return Dictionary(found.map { ($0.destination, $0) }) { first, _ in first }
     }
 
-    /// Destinations by name; all of them by default.
+    /// The destinations whose names follow `name`, sorted by name. The defaults return all destinations.
     func destinations(after name: String = "", limit: Int? = nil) async throws -> [Destination] {
         try await destinations(where: "destination > \(name) ORDER BY destination LIMIT \(limit)")
     }

@@ -10,8 +10,8 @@ extension BookingStore {
         return Dictionary(try rows.map { try SeatedFlight($0) }.map { ($0.stored.flightID, $0) }) { first, _ in first }
     }
 
-    /// A page of the passengers who have a seat on a flight, have lost one, or have flights that are out of order;
-    /// `nil` if the flight is not scheduled.
+    /// A page of a flight's passengers; `nil` if the flight is not scheduled. Depending on the query, it lists the
+    /// passengers who have a seat, have lost their seat, or have flights that are out of order.
     func passengers(_ query: PassengersQuery) async throws -> PassengerList? {
         guard let flight = try await flights([query.flightID]).values.first else { return nil }
         let after = query.after.flatMap { Int($0) } ?? 0
@@ -45,7 +45,8 @@ extension BookingStore {
     private static func condition(for query: PassengersQuery, isCancelled: Bool) -> PostgresStatement {
         let seated: PostgresStatement = "status IN ('pending', 'confirmed')"
         if query.lostSeat == true {
-            // A request that came after the cancellation was rejected as it was stored, and never had a seat.
+            // The second condition excludes the requests that arrived after the cancellation. They were rejected on
+            // insertion, and never had a seat.
             return """
                 flight_id = \(query.flightID) AND reason = 'flight_cancelled'
                     AND (status = 'cancelled' OR settled_at <> accepted_at)

@@ -3,7 +3,8 @@ import CarameloPostgres
 import CarameloRuntime
 
 extension BookingStore {
-    /// The reply to `query.health.booking-intake`. Its time is the database's, like those of bookings and commands.
+    /// The reply to `query.health.booking-intake`. Its time comes from the database's clock, like the times of bookings
+    /// and commands.
     func health() async throws -> ServiceHealth {
         // Fails if the database is reachable, but can't store bookings because no epoch can begin.
         try await run("SELECT current_epoch()")

@@ -2,13 +2,14 @@ import CarameloContract
 import CarameloPostgres
 
 extension BookingStore {
-    /// A page of a trip's bookings; nil if the trip is unknown, or is not this publisher's.
+    /// A page of a trip's bookings; nil if the trip is unknown, or belongs to another publisher.
     func trip(_ query: TripQuery, for publisher: String?) async throws -> TripBookings? {
         var named = try await member(namedBy: query)
-        // The request of a rejected exchange is in no trip, but was meant for one.
+        // A booking of a rejected exchange belongs to no trip, so the trip of the booking that it was meant to replace
+        // is used.
         if named?.status == .rejected, let replaced = named?.replaces { named = try await booking(replaced) }
         guard let member = named, member.booking.isVisible(to: publisher) else { return nil }
-        // One statement reads all members, so that a page never shows half of a command.
+        // One statement reads all members, so that a page never shows a partly applied command.
         let found = try await bookings(
             where: """
                 number = ANY(ARRAY(\(Self.numbers(of: member.tripID)))) AND number > \(query.after.flatMap { Int($0) } ?? 0)

@@ -1,9 +1,10 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The `with_trip` lookup, by which notifier sends one mail for all bookings that a transaction has affected.
+/// Implements the option `with_trip` of `query.booking`. notifier uses it to send a single mail for all bookings of a
+/// trip that one transaction has affected.
 extension BookingStore {
-    /// The changes that are mailed. Changes without an event have numbers below 1.
+    /// The condition for a change that is mailed. Changes without an event have numbers below 1.
     private static let isMailedChange: PostgresStatement = """
         change > 0 AND details -> 'after' ?| ARRAY['passenger_name', 'email', 'flight_id', 'departs_at']
         """
@@ -40,7 +41,7 @@ extension BookingStore {
         }
     }
 
-    /// When the transaction began that caused the booking's latest event up to this time.
+    /// The start time of the transaction that caused the booking's latest event at or before `time`.
     private func transactionTime(of booking: StoredBooking, upTo time: Timestamp?) async throws -> Timestamp {
         guard let time, time != booking.decision?.at else { return booking.request.acceptedAt }
         if let cancellation = booking.cancellation, cancellation.at <= time { return booking.outcomeTransaction }
@@ -68,7 +69,7 @@ extension BookingStore {
         return changes
     }
 
-    /// The final results that notifier has reported, by booking number.
+    /// The final result that notifier has reported for each notice's mail, by booking number.
     private func mailStates(of notices: [Int: TripMember.News]) async throws -> [Int: TripMember.State] {
         let input = [
             InputColumn("number", "bigint", .ints(notices.map(\.key))),

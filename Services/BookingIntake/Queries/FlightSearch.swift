@@ -3,14 +3,14 @@ import CarameloPostgres
 import CarameloRuntime
 import CarameloTime
 
-/// `query.flights`: pages of flights, by departure. A batch of searches needs two round trips to the database, and one
-/// statement for each combination of filters.
+/// Handles `query.flights`, which returns pages of flights ordered by departure. A batch of searches needs two round
+/// trips to the database, and one statement for each combination of filters.
 struct FlightSearch: Sendable {
     let store: BookingStore
-    /// Has the time zone of the days in a search, unless the origin has a zone.
+    /// Defines the time zone of the dates in a search, unless the origin has its own zone.
     let clock: LocalClock
 
-    /// A query with its place in the batch, and with its days as times.
+    /// A query with its index in the batch, and with its dates converted to a time range.
     private struct Search {
         let index: Int
         let query: FlightsQuery
@@ -38,8 +38,8 @@ struct FlightSearch: Sendable {
         return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows)) }
     }
 
-    /// Selects one flight more than a page can have for each search, to find out whether another page follows.
-    /// - Parameter searches: have the same filters, so that the statement's plan can use the matching index.
+    /// Selects a page of flights for each search, plus one flight that shows whether another page follows.
+    /// - Parameter searches: must all have the same filters, so that the statement's plan can use the matching index.
     private static func statement(for searches: [Search]) -> PostgresStatement {
         let inputs = [
             InputColumn("place", "int", .ints(searches.map(\.index))),

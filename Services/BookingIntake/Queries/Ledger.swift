@@ -3,15 +3,17 @@ import CarameloPostgres
 import CarameloRuntime
 import CarameloTime
 
-/// A part of the ledger. The ledger is not stored: each confirmed booking is a sale at `settled_at`, and each cancelled
-/// booking is also a refund at `cancelled_at`. Neither time changes, and neither do the amounts.
+/// Reads the ledger entries that a query selects. The ledger is not stored: each confirmed booking is a sale at
+/// `settled_at`, and each cancelled booking is also a refund at `cancelled_at`. Neither time changes, and neither do
+/// the amounts.
 struct Ledger {
     private let query: SalesQuery
     private let period: Range<Timestamp>?
 
-    /// The most entries that are read for one page. A publisher may have few among very many.
+    /// The maximum number of entries that are scanned for one page, because only a few of very many entries may match
+    /// the filters.
     private static let maxScan = 10_000
-    /// About as many entries fit into a message.
+    /// Approximately the number of entries that fit into a message.
     private static let maxPageSize = 200
 
     init(_ query: SalesQuery, _ clock: LocalClock) {
@@ -20,9 +22,10 @@ struct Ledger {
     }
 
     /// The page after the query's cursor.
-    /// - Parameter publisher: who asks; nil for an operator.
+    /// - Parameter publisher: the publisher that sent the query; nil for an operator.
     func page(in store: BookingStore, for publisher: String?) async throws -> SalesList {
-        // The entry at the scan's limit is returned even if it is not wanted, because the next page begins there.
+        // The entry at the scan's limit is returned even if it does not match the filters, because the next page begins
+        // there.
         let rows = try await store.run(
             """
             SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule,
@@ -86,14 +89,15 @@ struct Ledger {
     }
 
     /// The table `entries`: the sales and refunds of the period that follow the cursor.
-    /// - Parameter limit: applies to the sales and to the refunds.
+    /// - Parameter limit: a clause that is applied separately to the sales and to the refunds.
     private func entries(limit: PostgresStatement = "") -> PostgresStatement {
         let cursor = query.after.flatMap { LedgerCursor($0) }
         func select(at time: PostgresStatement, kind: LedgerEntry.Kind, where exists: PostgresStatement)
             -> PostgresStatement
         {
             var condition = exists
-            // With both lower bounds, the index scan might begin at the start of the period on every page.
+            // Only one lower bound is used. With both the cursor and the period's start, the index scan might begin at
+            // the period's start on every page.
             if let cursor, period.map({ cursor.at >= $0.lowerBound }) ?? true {
                 // A booking's refund follows its sale, even in the same millisecond.
                 let includesCursorBooking = kind == .refund && cursor.kind == .sale

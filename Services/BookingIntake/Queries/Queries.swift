@@ -8,7 +8,7 @@ import CarameloTime
 /// which share their round trips.
 struct Queries: Sendable {
     let store: BookingStore
-    /// Has the time zone of the days in lists.
+    /// Defines the time zone in which the dates of queries are interpreted.
     let clock: LocalClock
 
     var handlers: [Handler] {
@@ -101,9 +101,11 @@ struct Queries: Sendable {
         }
     }
 
-    /// Forwards a quote to pricing, with the current fare and taxes. A quote for a flight gets its reply here, because
-    /// earlier versions of pricing would not say whether the flight can be booked. So does a quote with unknown fields,
-    /// whose names pricing does not get.
+    /// Forwards a quote request to pricing, together with the current fare and taxes.
+    ///
+    /// Two kinds of request are answered here instead. For a request with a flight, earlier versions of pricing would
+    /// not report whether the flight can be booked. For a request with unknown fields, pricing would not receive the
+    /// names of those fields.
     private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?)
         -> Disposition
     {

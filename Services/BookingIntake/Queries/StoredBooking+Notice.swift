@@ -1,19 +1,23 @@
 import CarameloContract
 
-/// What a transaction has done to a booking, for the mail about its trip. All rows of a transaction have the same time.
+/// Describes the effect of one transaction on a booking, for the mail about its trip. A transaction is identified by
+/// its time, which all of its rows share.
 extension StoredBooking {
-    /// A mail shows 64 characters of a name. The limit keeps the lookup of the largest trip within a message.
+    /// A mail shows only 64 characters of a name. Truncating former names keeps the reply for the largest trip within
+    /// the size limit of a message.
     private static let maxFormerNameLength = 65
 
-    /// The transaction to which the latest outcome belongs. Pricing may confirm the members of a request separately,
-    /// so a confirmation belongs to its request, as does whatever else ends a pending booking.
+    /// The time of the transaction to which the latest outcome is attributed. Members that were requested together may
+    /// be priced and confirmed separately, so a confirmation is attributed to the request's transaction. The same
+    /// applies to a rejection, and to a cancellation that arrived while the booking was pending.
     var outcomeTransaction: Timestamp {
         guard let cancellation, !booking.cancelRequested else { return request.acceptedAt }
         return cancellation.at
     }
 
-    /// - Parameter changes: those of the transaction, oldest first.
-    /// - Returns: nil if there is nothing to mail, also if the booking was cancelled later.
+    /// The notice about the booking for one transaction.
+    /// - Parameter changes: the booking's changes in that transaction, oldest first.
+    /// - Returns: nil if there is nothing to mail, which includes a booking that a later transaction has cancelled.
     func notice(at transaction: Timestamp, changes: [StoredChange]) -> TripMember.News? {
         guard let outcome = outcomes.last, decision?.isUnmailed != true else { return nil }
         guard outcomeTransaction == transaction else { return outcome.status == .confirmed ? notice(of: changes) : nil }

@@ -5,11 +5,12 @@ import CarameloRuntime
 /// An ordered command that acts on all of the bookings that it names, or on none. The command is decided in memory,
 /// and ``UnitOfWork`` stores the decisions of many commands together.
 protocol BookingCommand: OrderedCommand {
-    /// - Parameter bookings: those of the footprint. They are all stored, and visible to the sender.
+    /// Decides the command in memory.
+    /// - Parameter bookings: the bookings in the command's access set. All are stored, and visible to the sender.
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision
 }
 
-/// The reply to a ``BookingCommand``, and what has to be stored.
+/// The reply to a ``BookingCommand``, and the changes that must be stored.
 struct CommandDecision {
     let reply: CommandReply
     var changes: [Change] = []

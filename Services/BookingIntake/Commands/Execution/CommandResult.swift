@@ -3,28 +3,30 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What an executed command has to publish.
+/// The events and replies that an executed command must publish.
 struct CommandResult: Sendable {
-    /// Without a `reply_to`, a refusal becomes a dead letter. `nil` if there is nothing to say, or it is invalid.
+    /// The reply to the sender. A refusal becomes a dead letter if the command has no `reply_to`. Nil if the command is
+    /// invalid, or if ``exchange``, ``erasure`` or ``failure`` determines the result.
     var reply: CommandReply?
-    /// Whether a refusal leaves nothing to do, so that it needs no dead letter.
+    /// Whether a refusal needs no dead letter, because the command has nothing to do.
     var isHarmless = false
     /// The bookings whose latest outcome is published.
     var outcomesToPublish: [StoredBooking] = []
-    /// Those of them that this execution has cancelled, for the metrics.
+    /// The subset of ``outcomesToPublish`` that this execution has cancelled, for the metrics.
     var cancelled: [StoredBooking] = []
     var changes: [BookingChanged] = []
     /// The bookings that the command has requested, whether accepted or rejected.
     var requested: [StoredBooking] = []
-    /// The state of an exchange. It is the reply, unless that has to wait for the prices of ``requested``.
+    /// The reply to an exchange. It is deferred while bookings in ``requested`` are waiting for their prices.
     var exchange: ExchangeAnswer?
-    /// For others than its sender. Like all replies they are best effort, so they are not stored.
+    /// Replies to the senders of other commands. Like all replies they are best-effort, and are therefore not stored.
     var replies: [Reply] = []
-    /// dead-letter replies to `customer.forget`, and adds the letters that contain the address.
+    /// The result of `customer.forget`. It is sent to dead-letter, which adds the dead letters that contain the
+    /// address, and then replies to the sender.
     var erasure: CustomerForgotten?
     var failure: Failure?
 
-    /// Why a command becomes a dead letter although it is valid.
+    /// The reason why a valid command becomes a dead letter.
     struct Failure: Codable, Sendable {
         let reason: String
         let detail: String
@@ -37,11 +39,14 @@ struct CommandResult: Sendable {
     }
 }
 
-/// The column `result`. It is written in the command's transaction, so the inbox is also the outbox of its commands:
-/// if the process dies, another one publishes the same events.
+/// A ``CommandResult`` in the form in which the column `inbox.result` stores it.
+///
+/// The column is written in the command's transaction, so the inbox also serves as the outbox of its commands. If the
+/// process dies, another process publishes the same events. The property names are stored as JSON keys.
 struct StoredResult: Codable, Sendable {
     private var reply: CommandReply?
     private var isHarmless = false
+    /// The booking numbers of ``CommandResult/outcomesToPublish``.
     private var settled: [Int] = []
     private var changes: [ChangeID] = []
     private var requested: [Int]?
@@ -69,7 +74,7 @@ struct StoredResult: Codable, Sendable {
 
     var json: String { String(decoding: JSON.encode(self), as: UTF8.self) }
 
-    /// The result again. Changes that have left their own outbox meanwhile are not published twice.
+    /// Reconstructs the result. Changes that have meanwhile been published from their own outbox are omitted.
     func load(from store: BookingStore) async throws -> CommandResult {
         var result = CommandResult(reply)
         result.isHarmless = isHarmless
@@ -89,8 +94,8 @@ struct StoredResult: Codable, Sendable {
 }
 
 extension CommandResult {
-    /// What to publish and reply.
-    /// - Parameter delivery: the command, with its vetted `reply_to`.
+    /// The messages and replies to publish for the command, or its dead letter.
+    /// - Parameter delivery: the command, with its checked `reply_to`.
     func disposition(on delivery: Delivery, store: BookingStore) -> Disposition {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
         if let reply, !reply.ok, !isHarmless { return .answer(delivery, reply) }

@@ -1,13 +1,13 @@
 import CarameloContract
 
-/// What has become of an ordered command in one execution.
+/// The result of one attempt to execute an ordered command.
 enum Execution: Sendable {
     case done(CommandResult)
     case waits(WaitReason)
-    /// The command has done one step, and goes on with the next batch.
+    /// The command has completed one step, and continues in the next batch.
     case continues
 
-    /// Done, with nothing to publish but the reply.
+    /// A completed command that publishes only its reply.
     static func reply(_ reply: CommandReply) -> Execution { .done(CommandResult(reply)) }
 
     init(_ error: DecisionError) {

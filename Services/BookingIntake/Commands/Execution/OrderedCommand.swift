@@ -12,15 +12,17 @@ protocol OrderedCommand: Sendable {
     var received: Received<Message> { get }
 
     var accessSet: AccessSet { get }
-    /// The fields of bookings that the command sets, and that a late duplicate must not set again.
+    /// The booking fields that the command sets. ``EditLog`` uses them to keep a late duplicate from setting them
+    /// again.
     var edits: [Edit] { get }
 
-    /// Decides and stores the command. Its predecessors have taken effect, and `work` has locked its footprint.
+    /// Decides the command and stores its effects. All predecessors have taken effect, and `work` has locked the rows
+    /// of the command's access set.
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
 }
 
-/// All ordered commands.
+/// The types of all ordered commands. The inbox selects a type by its routing key.
 let orderedCommands: [any OrderedCommand.Type] = [
     BookingCancelCommand.self, GroupCancelCommand.self, BookingChangeCommand.self, BookingCommentCommand.self,
     TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
@@ -32,17 +34,16 @@ extension OrderedCommand {
 
     var edits: [Edit] { [] }
     var message: Message { received.message }
-    /// The name in the routing key.
+    /// The publisher's name in the routing key, if any.
     var publisher: String? { received.publisher }
-    /// The message with its vetted `reply_to`. Its id is the command's number in the inbox.
+    /// The message with its checked `reply_to`. Its id is the command's number in the inbox.
     var delivery: Delivery { received.delivery }
     /// The reply `{"ok": true}`, with the ignored fields.
     var done: CommandReply { .done.ignoring(received.ignored) }
 
-    /// The result if the command's revision is not greater than the stored revision.
-    ///
-    /// The stored revision with other values is not a duplicate: its sender has failed to increase the revision.
-    /// Without a `reply_to`, only a dead letter can show that.
+    /// The result of a command whose revision is not greater than the stored revision.
+    /// - Parameter isConflict: whether the command has the stored revision, but other values. Its sender has then
+    ///   forgotten to increase the revision. Without a `reply_to`, only a dead letter can report that mistake.
     func superseded(isConflict: Bool) -> Execution {
         let lacksReplyTo = delivery.message.replyTo?.isEmpty ?? true
         guard isConflict, lacksReplyTo else {

@@ -3,9 +3,9 @@ import CarameloPostgres
 import Logging
 
 extension UnitOfWork {
-    /// Takes all locks of a transaction at once, in the order of ``BookingStore``. Command by command, the locks would
-    /// come in any order, and deadlock with requests and prices.
-    /// - Parameter footprints: any number of batched footprints, or a single other footprint.
+    /// Acquires all locks of a transaction at the start, in the order that ``BookingStore`` defines. Locking command by
+    /// command would acquire them in an arbitrary order, and could deadlock with the handlers of requests and prices.
+    /// - Parameter accessSets: any number of access sets that can be batched, or a single other access set.
     init(
         locking accessSets: [AccessSet], sale: SaleSettings, logger: Logger, on connection: isolated PostgresConnection
     ) throws(PostgresError) {

@@ -3,10 +3,11 @@ import CarameloPostgres
 import CarameloRuntime
 import Logging
 
-/// What a transaction of ordered commands has locked, and the decisions that it has not stored yet.
+/// The state of a transaction that executes ordered commands: the locked rows, and the decisions that are not stored
+/// yet.
 ///
-/// Consecutive commands about different bookings form a *round*. All that they share is seats, which ``state`` counts.
-/// So they are decided one by one, and then stored together with a few statements.
+/// Consecutive commands about different bookings form a *round*. These commands share only seats, which ``state``
+/// counts in memory. They can therefore be decided one by one, and then stored together with a few statements.
 struct UnitOfWork {
     let sale: SaleSettings
     let logger: Logger
@@ -27,7 +28,8 @@ struct UnitOfWork {
         }
     }
 
-    /// Begins a new round at each command about a booking that the current round has.
+    /// Splits the commands into rounds. A new round begins whenever a command changes a booking that an earlier command
+    /// of the current round also changes.
     func rounds<Command>(of commands: [Command], accessSet: (Command) -> AccessSet) -> [[Command]] {
         var rounds: [[Command]] = [[]]
         var current: Set<String> = []
@@ -44,7 +46,7 @@ struct UnitOfWork {
     }
 
     /// Stores the round's decisions, except for their seats, and adds the events to the commands' results.
-    /// - Parameter executions: by the commands' numbers.
+    /// - Parameter executions: keyed by command number.
     mutating func storeRound(
         completing executions: inout [Int: Execution], on connection: isolated PostgresConnection
     ) throws(PostgresError) {
@@ -62,7 +64,7 @@ struct UnitOfWork {
             }
             result.changes = decision.changes.flatMap { events[$0.booking.number] ?? [] }
             result.cancelled = rows(of: decision.cancellations.filter { $0.status == .confirmed })
-            // A message that release 0.3 has left in the queue may have taken effect without its events.
+            // Release 0.3 may have executed this message without publishing its events, so they are published again.
             let repeated = decision.cancellations.filter { delivery.isRepeat && $0.status == .cancelled }
             result.outcomesToPublish = result.cancelled + rows(of: repeated)
             executions[delivery.id] = .done(result)

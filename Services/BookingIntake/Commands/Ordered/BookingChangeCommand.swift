@@ -20,7 +20,7 @@ struct BookingChangeCommand: BookingCommand {
 }
 
 extension BookingChange {
-    /// The footprint of this change when it is applied to some bookings.
+    /// The access set of this change when it is applied to the given bookings.
     func accessSet(on requestIDs: [String]) -> AccessSet {
         AccessSet(
             writes: requestIDs.map(Subject.booking), reads: email.map { [.person(email: $0)] } ?? [],
@@ -29,8 +29,8 @@ extension BookingChange {
 }
 
 extension UnitOfWork {
-    /// Decides the same change for each of some bookings, unless the command is a duplicate.
-    /// - Parameter move: what a booking's state must allow for another flight.
+    /// Decides the same change for each booking, unless the command is a duplicate.
+    /// - Parameter move: the action that a booking's state must allow for a change of the flight.
     mutating func decide(
         _ change: BookingChange, on bookings: [Booking], by publisher: String?, ignoring ignored: [String],
         move: BookingState.Action = .changeFlight
@@ -41,7 +41,7 @@ extension UnitOfWork {
         let edited = bookings.map { ($0, editLog[$0]) }
         let changes = try state.change(edited, as: change, by: publisher, move: move)
         if changes.isEmpty { return CommandDecision(reply: .superseded.ignoring(ignored)) }
-        // A booking that is missing from the changes has later values in all of the fields.
+        // If a booking has no change, later commands have already set all of the command's fields for that booking.
         let outdated =
             changes.count < bookings.count ? PassengerDetails(change).fields.map(\.name) : changes.flatMap(\.outdated)
         return CommandDecision(reply: .done.ignoring(ignored + outdated), changes: changes)

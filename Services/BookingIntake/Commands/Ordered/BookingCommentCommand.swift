@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloRuntime
 
-/// `booking.comment`: keeps what a passenger writes about a booking.
+/// `booking.comment`: stores a passenger's comment about a booking.
 struct BookingCommentCommand: BookingCommand {
     static let route = RouteTable.routes.bookingComment
     let received: Received<BookingComment>

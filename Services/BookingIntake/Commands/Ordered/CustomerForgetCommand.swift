@@ -2,12 +2,12 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// `customer.forget`, the GDPR's erasure: removes the personal data from a person's decided bookings. Numbers, amounts
-/// and dates stay, so the statistics of bookings don't change.
+/// `customer.forget`: removes the personal data from a person's decided bookings, as the GDPR requires. Numbers,
+/// amounts and dates remain, so the booking statistics do not change.
 ///
-/// Former addresses have no index: erasure is rare, and every booking would pay for the index. So the command finds its
-/// bookings by a scan, in several steps, and waits for their earlier commands when it finds them. A preview takes the
-/// same steps, and changes nothing.
+/// Former addresses are not indexed, because erasures are rare and an index would slow down every booking. The command
+/// therefore scans the bookings in several steps. When it finds a booking, it waits for the earlier commands about that
+/// booking. A preview takes the same steps, but changes nothing.
 struct CustomerForgetCommand: OrderedCommand {
     static let route = RouteTable.routes.customerForget
     private static let commandsPerStep = 2_000
@@ -23,9 +23,10 @@ struct CustomerForgetCommand: OrderedCommand {
         -> Execution
     {
         var progress = try connection.progress(of: received)
-        // A copy of a finished erasure only gets the same reply.
+        // A duplicate of a finished erasure only gets the same reply.
         if progress.isFinished != true {
-            // The inbox comes first. Otherwise a change could move from the inbox into a booking that is already scanned.
+            // The inbox is scanned first. Otherwise a queued change could write the address to a booking that has
+            // already been scanned.
             if let earlier = try scanInbox(&progress, on: connection) { return .waits(.predecessor(earlier)) }
             if progress.lastCommand == nil,
                 let earlier = try scanBookings(&progress, at: work.state.now, on: connection)
@@ -45,9 +46,10 @@ struct CustomerForgetCommand: OrderedCommand {
         return .done(result)
     }
 
-    /// Finds the earlier commands that will give the address to a booking. If that booking is not decided yet, it is
-    /// reported as pending, and the command stays: the broker has confirmed the command to its sender.
-    /// - Returns: a command that must take effect first.
+    /// Scans the next range of the inbox for earlier commands that will write the address to a booking. If such a
+    /// booking is not decided yet, the booking is reported as pending. The command is not deleted, because the broker
+    /// has already confirmed it to its sender.
+    /// - Returns: the number of a command that must take effect first, or nil.
     private func scanInbox(
         _ progress: inout ErasureProgress, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Int? {
@@ -73,7 +75,7 @@ struct CustomerForgetCommand: OrderedCommand {
     }
 
     /// Erases the address in the next range of bookings.
-    /// - Returns: a command that must take effect first.
+    /// - Returns: the number of a command that must take effect first, or nil.
     private func scanBookings(
         _ progress: inout ErasureProgress, at now: Timestamp, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Int? {

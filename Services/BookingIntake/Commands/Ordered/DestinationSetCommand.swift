@@ -3,7 +3,7 @@ import CarameloPostgres
 import CarameloRuntime
 import CarameloTime
 
-/// `destination.set`: registers or changes a destination, unless the stored revision is as new or newer.
+/// `destination.set`: registers or changes a destination, unless the stored revision is equal or higher.
 struct DestinationSetCommand: OrderedCommand {
     static let route = RouteTable.routes.destinationSet
     let received: Received<DestinationSet>

@@ -23,7 +23,7 @@ struct FlightCancelCommand: OrderedCommand {
         }
         if flight.isCancelled {
             var result = CommandResult(.cancelled(moved: 0, cancelled: 0).ignoring(received.ignored))
-            // A message that release 0.3 has left in the queue may have taken effect without its events.
+            // Release 0.3 may have executed this message without publishing its events, so they are published again.
             if delivery.isRepeat, message.preview != true {
                 result.outcomesToPublish = try connection.bookings(
                     where: "flight_id = \(id) AND reason = 'flight_cancelled'")

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloRuntime
 
-/// `trip.cancel`: `booking.cancel` for several bookings of a trip, none of which has been flown.
+/// `trip.cancel`: `booking.cancel` for several bookings of a trip, provided that none of their flights has departed.
 struct TripCancelCommand: BookingCommand {
     static let route = RouteTable.routes.tripCancel
     let received: Received<TripCancel>

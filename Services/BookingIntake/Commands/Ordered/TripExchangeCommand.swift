@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// `trip.exchange`: books requests as a group would, and cancels the bookings that they replace. Like a group, an
+/// `trip.exchange`: books new requests all or none, like a group, and cancels the bookings that they replace. An
 /// accepted exchange gets its reply when its last booking is priced.
 struct TripExchangeCommand: OrderedCommand {
     static let route = RouteTable.routes.tripExchange
@@ -50,13 +50,15 @@ struct TripExchangeCommand: OrderedCommand {
         return .done(result)
     }
 
-    /// A duplicate publishes nothing, and gets the current state of its bookings.
+    /// Handles an exchange that uses a stored request id. A duplicate publishes nothing, and gets the current state of
+    /// its bookings. Any other such exchange is refused.
     private func replyToDuplicate(in work: UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
         let stored = try connection.members(ofGroups: [message.id])[message.id] ?? []
         let isDuplicate = stored.elementsEqual(message.requests) { row, replacement in
-            // The hash is that of the message. After an erasure, only the completed request can be compared.
+            // The stored hash covers the request as it was sent. After an erasure the columns are compared instead, and
+            // they include the values that the request inherited from the replaced booking.
             let former = work.state.bookings[replacement.replaces]?.details ?? PassengerDetails()
             let matches = replacement.request.matches(row) || replacement.request.continuing(former).matches(row)
             return row.requestID == replacement.request.requestID && row.replaces == replacement.replaces
@@ -81,6 +83,7 @@ struct TripExchangeCommand: OrderedCommand {
 }
 
 extension TripExchange {
-    /// The key of the exchange in the table `groups`. No `group_id` has a space.
+    /// The key of the exchange in the table `groups`. It cannot collide with a `group_id`, which never contains a
+    /// space.
     fileprivate var id: String { "exchange " + requests[0].request.requestID }
 }

@@ -3,7 +3,8 @@ import CarameloLocking
 import CarameloRuntime
 import Metrics
 
-/// The metrics of this replica's decisions. They may miss those made just before a kill; the report is exact.
+/// Metrics for the bookings that this replica confirms, rejects and cancels. The last increments are lost if the
+/// process is killed, so only the report is exact.
 final class BookingCounters: Sendable {
     private struct Destination: Sendable {
         let confirmed: Counter
@@ -24,7 +25,7 @@ final class BookingCounters: Sendable {
     private let rejections: [String: Counter]
     private let duration = Timer(label: "caramelo.booking.duration")
 
-    /// The most destinations with counters of their own; further ones are counted as `other`.
+    /// The maximum number of destinations with their own counters. Further destinations are counted as `other`.
     private static let maxDestinations = 50
 
     init() {

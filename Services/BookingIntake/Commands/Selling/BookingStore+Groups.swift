@@ -2,30 +2,30 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What became of a `booking.group`.
+/// The result of storing a `booking.group`.
 enum GroupBooking: Sendable {
-    /// Its bookings as they are stored now, in the order of its requests.
+    /// The group's bookings in their current state, in the order of the requests.
     case stored([StoredBooking], isNew: Bool)
     /// Another group has this id.
     case otherContents
-    /// One of its request ids is already stored, or occurs twice in it. Nothing was stored.
+    /// A request id is already stored, or occurs twice in the group. Nothing was stored.
     case knownRequest
 }
 
 extension BookingStore {
-    /// The most requests in one transaction. Their flights are locked meanwhile.
+    /// The maximum number of requests in one transaction, which limits how long their flights are locked.
     private static let maxRequestsOfGroups = 1_024
 
-    /// Stores new groups and takes their seats, in their order. The result is the same as if each came alone.
-    ///
-    /// - Returns: `nil` for a group that needs a locked row.
+    /// Stores new groups and takes their seats, in the order of the commands. The result is the same as if each group
+    /// were handled separately.
+    /// - Returns: the result of each command; nil for a group that needs a row which another transaction has locked.
     func book(_ commands: [Groups.Entry]) async throws -> [GroupBooking?] {
         try await locks.run(commands, key: \.message.lockKey, bookTogether)
     }
 
-    /// The groups share one transaction. If that would be too large, or one of them has a known request, each half is
-    /// booked by itself.
-    /// - Throws: ``LockTimeout`` only if nothing is stored.
+    /// Books the groups in one transaction. If they are too large, or any group has a known request id, the batch is
+    /// split in half, and each half is booked separately.
+    /// - Throws: ``LockTimeout``, only if nothing has been stored.
     private func bookTogether(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [GroupBooking?] {
         let fits = commands.reduce(0) { $0 + $1.message.requests.count } <= Self.maxRequestsOfGroups
         guard fits, let new = try await storeNew(commands, lockWait: lockWait) else {
@@ -47,8 +47,8 @@ extension BookingStore {
         return results
     }
 
-    /// Stores the groups whose ids are new, with the reply addresses of those that are pending.
-    /// - Returns: their bookings by the id of their delivery; `nil` if a request is known, and nothing was stored.
+    /// Stores the groups whose ids are new, and the reply addresses of the pending groups.
+    /// - Returns: the bookings by delivery id; nil if a request id is known, in which case nothing was stored.
     private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: [StoredBooking]]? {
         try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             try connection.execute(script: "SAVEPOINT before_groups")
@@ -77,11 +77,12 @@ extension BookingStore {
         }
     }
 
-    /// Handles a group whose id is stored. Stores the reply address of a duplicate while the group is pending.
+    /// Compares a group with the stored group of the same id. If it is a duplicate and still pending, stores its reply
+    /// address.
     private func compareWithStored(_ command: Groups.Entry, lockWait: Duration) async throws -> GroupBooking {
         let group = command.message
         return try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
-            // The lock keeps the last booking from being settled before the reply address is stored.
+            // The lock keeps the last booking from being confirmed before the reply address is stored.
             let bookings = try connection.lockMembers(of: group.groupID).filter { $0.replaces == nil }
             guard bookings.map(\.requestID) == group.requests.map(\.requestID) else { return .otherContents }
             for (request, booking) in zip(group.requests, bookings) {
@@ -98,13 +99,13 @@ extension Groups.Entry {
 }
 
 extension BookingGroup {
-    /// For ``LockIsolation``.
+    /// The key by which ``LockIsolation`` groups messages.
     fileprivate var lockKey: String { Set(requests.map(\.lockKey)).sorted().joined(separator: ", ") }
 }
 
 extension PostgresConnection {
-    /// Inserts the rows of groups, in the order of their ids. Of an id that occurs twice, the first counts.
-    /// - Returns: the commands whose groups are new, in their order.
+    /// Inserts the rows of `groups`, sorted by id. If an id occurs twice, the first command is used.
+    /// - Returns: the commands whose groups are new, in their original order.
     fileprivate func insertGroups(_ commands: [Groups.Entry]) throws(PostgresError) -> [Groups.Entry] {
         var seen: Set<String> = []
         let distinct = commands.filter { seen.insert($0.message.groupID).inserted }

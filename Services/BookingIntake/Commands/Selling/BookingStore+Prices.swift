@@ -4,19 +4,19 @@ import CarameloRuntime
 import Logging
 import Metrics
 
-/// The bookings of a batch of prices, as they are stored now.
+/// The result of applying a batch of prices.
 struct PriceBatchResult: Sendable {
-    /// By booking number.
+    /// The bookings in their current state, by booking number.
     var bookings: [Int: StoredBooking] = [:]
-    /// The numbers of those that this batch confirmed, even if they are cancelled by now.
+    /// The numbers of the bookings that this batch confirmed, including any that were cancelled directly afterwards.
     var confirmed: [Int] = []
-    /// Who waits for the outcomes, by booking number.
+    /// The reply addresses that wait for the outcomes, by booking number.
     var replyAddresses: [Int: [ReplyAddress]] = [:]
 }
 
 extension BookingStore {
-    /// Confirms the pending bookings. Then cancels those whose cancellation arrived while they were
-    /// pending. If that second step fails, the redelivered price repeats it.
+    /// Confirms the pending bookings, and then applies the cancellations that arrived while the bookings were pending.
+    /// If the second step fails, the redelivery of the price repeats it.
     func applyPrices(_ prices: [BookingPriced], lockWait: Duration) async throws -> PriceBatchResult {
         var result = try await confirm(prices, lockWait: lockWait)
         let promised = prices.compactMap { promisedPrice(insteadOf: $0, result) }
@@ -30,7 +30,8 @@ extension BookingStore {
         return result
     }
 
-    /// The price for a booking that has stayed pending because pricing differs from its promised total.
+    /// The promised price of a booking that was not confirmed because pricing calculated another total; nil for any
+    /// other booking.
     private func promisedPrice(insteadOf priced: BookingPriced, _ result: PriceBatchResult) -> BookingPriced? {
         guard let booking = result.bookings[priced.bookingNumber], booking.status == .pending,
             booking.requestID == priced.requestID, let price = booking.promisedPrice, price.total != priced.totalPrice
@@ -66,7 +67,7 @@ extension BookingStore {
         }
     }
 
-    /// As ``warmUpForRequests()``.
+    /// Prepares the statements for confirmations, as ``warmUpForRequests()`` does for requests.
     func warmUpForPrices() async {
         _ = try? await run(.confirmOne(nil, sale))
         _ = try? await run(.confirm([], sale))

@@ -3,9 +3,9 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// The requests of a batch, as they are stored now.
+/// The result of storing a batch of requests.
 struct RequestBatchResult: Sendable {
-    /// By request id.
+    /// The bookings in their current state, by request id.
     var bookings: [String: StoredBooking] = [:]
     /// The ids of the deliveries that created a booking.
     var creators: Set<Int> = []
@@ -14,8 +14,8 @@ struct RequestBatchResult: Sendable {
 }
 
 extension BookingStore {
-    /// Stores the new requests, takes their seats, and stores the reply addresses of pending ones. This is one
-    /// transaction, or one statement if no request wants a seat, a firm price or a reply.
+    /// Stores the new requests, takes their seats, and stores the reply addresses of the pending requests. This takes
+    /// one transaction, or a single statement if no request needs a seat, a firm price or a reply.
     func accept(_ entries: [Requests.Entry], lockWait: Duration) async throws -> RequestBatchResult {
         if entries.isEmpty { return RequestBatchResult() }
         let first = Dictionary(entries.map { ($0.message.requestID, $0) }, uniquingKeysWith: { first, _ in first })
@@ -37,7 +37,7 @@ extension BookingStore {
             let duplicates = distinct.map(\.request.requestID).filter { result.bookings[$0] == nil }
             if !duplicates.isEmpty {
                 let named: PostgresStatement = "request_id = ANY(\(duplicates)::text[])"
-                // The lock keeps a booking from being settled before its reply address is stored.
+                // The lock keeps a booking from being confirmed before its reply address is stored.
                 if wantsReplies {
                     connection.enqueue(
                         "SELECT FROM bookings WHERE \(named) AND status = 'pending' ORDER BY number FOR UPDATE")
@@ -51,7 +51,8 @@ extension BookingStore {
                 else { continue }
                 result.conflicts.insert(entry.delivery.id)
             }
-            // Seats go by arrival. The booking numbers of a batch follow the request ids instead.
+            // Seats are assigned in the order of arrival. The booking numbers do not reflect that order, because a
+            // batch is inserted in the order of its request ids.
             let arrivals = entries.filter { $0.message.needsSale && result.creators.contains($0.delivery.id) }
             let parties = arrivals.compactMap { result.bookings[$0.message.requestID] }.map { [$0] }
             for booking in try connection.sellSeats(parties, logger: logger) {
@@ -70,7 +71,7 @@ extension BookingStore {
         return result
     }
 
-    /// The senders that want a reply and whose bookings are pending.
+    /// The reply addresses of the requests whose bookings are pending.
     private static func waiting(
         _ entries: [Requests.Entry], _ result: RequestBatchResult
     ) -> [(booking: Int, address: ReplyAddress)] {

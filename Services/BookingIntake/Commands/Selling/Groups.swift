@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloRuntime
 
-/// `booking.group`. Once accepted, the bookings of a group are handled like any others.
+/// Handles `booking.group`. Once a group is accepted, its bookings are processed like any other bookings.
 struct Groups: Sendable {
     let store: BookingStore
     let counters: BookingCounters

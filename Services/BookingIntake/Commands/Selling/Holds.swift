@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// `seats.hold` and `seats.release`. A hold publishes no event, so its reply is its only result.
+/// Handles `seats.hold` and `seats.release`. A hold publishes no event, so its reply is its only result.
 struct Holds: Sendable {
     let store: BookingStore
 
@@ -35,7 +35,8 @@ struct Holds: Sendable {
     private func release(_ batch: [Received<SeatRelease>]) async throws -> [Disposition] {
         try await store.locks.run(batch, key: { "hold " + $0.message.holdID }) { batch, lockWait in
             let keys = batch.map { HoldKey($0.message.holdID, in: $0) }
-            // Two transactions, because a transaction must not lock flights after publishers.
+            // Two transactions are needed because of the lock order: the first locks publishers, and flights must not
+            // be locked after publishers.
             try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
                 try connection.refuseUnknown(holds: keys)
             }

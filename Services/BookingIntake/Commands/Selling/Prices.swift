@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-/// Step 3 of a booking: `booking.priced` confirms it. The outcome is published, and sent to each reply address.
+/// Handles `booking.priced`, which confirms a pending booking. The outcome is published, and sent to each stored reply
+/// address.
 struct Prices: Sendable {
     let store: BookingStore
     let counters: BookingCounters
@@ -30,7 +31,7 @@ struct Prices: Sendable {
             }
             guard let booking = result.bookings[priced.bookingNumber], booking.requestID == priced.requestID
             else { return .retry("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
-            // The price arrived before its request was inserted. Retry.
+            // The request was inserted between the attempt to confirm it and the lookup, so the price is retried.
             if booking.status == .pending { return .retry("the booking is still being stored") }
             logger.debug(
                 "booking settled",

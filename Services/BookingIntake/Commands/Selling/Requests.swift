@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-/// Step 1 of a booking: `booking.request` is stored once, and `booking.accepted` or the rejection is published.
+/// Handles `booking.request`. Each request is stored once, and either `booking.accepted` or the rejection is published.
 struct Requests: Sendable {
     let store: BookingStore
     let counters: BookingCounters
@@ -40,7 +40,8 @@ struct Requests: Sendable {
                 "request stored",
                 metadata: ["request_id": "\(booking.requestID)", "booking_number": "\(booking.number)"])
         }
-        // A redelivered request may have no event yet. A duplicate needs none: the original publishes it.
+        // The first attempt at a redelivered request may have ended before publishing. A duplicate publishes nothing,
+        // because the original request publishes the event.
         let mustPublish = isNew || delivery.isRepeat
         if booking.status == .pending {
             let accepted = mustPublish ? [OutgoingMessage.event(booking.accepted, causedBy: delivery)] : []
@@ -52,6 +53,7 @@ struct Requests: Sendable {
 }
 
 extension ReceivedRequest {
-    /// For ``LockIsolation``. The requests for a flight stay together, and so keep their order.
+    /// The key by which ``LockIsolation`` groups messages. Requests for the same flight stay together, and therefore
+    /// keep their order.
     var lockKey: String { contents.flightID.map { Subject.flight($0).key } ?? Subject.booking(requestID).key }
 }

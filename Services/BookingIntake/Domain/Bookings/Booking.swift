@@ -1,15 +1,17 @@
 import CarameloContract
 
-/// A booking, as far as the business rules depend on it. ``StoredBooking`` adds what its events and duplicates need.
+/// The fields of a booking on which the business rules depend. ``StoredBooking`` adds the fields that are needed to
+/// publish events and to recognise duplicates.
 struct Booking: Sendable {
     enum Status: String { case pending, confirmed, rejected, cancelled }
 
     var number: Int
     var requestID: String
     var status: Status
-    /// Why the booking was rejected, or cancelled without a request.
+    /// The reason for a rejection, or for a cancellation by `flight.cancel` or an exchange.
     var reason: String?
-    /// Who requested the booking. Nil for bookings stored by 0.1, whose outcomes keep their bytes.
+    /// The publisher that owns the booking. Nil if release 0.1 stored the booking, so that its outcomes remain
+    /// byte-identical when they are published again.
     var publisher: String?
     var groupID: String?
     /// The request id of the booking that this booking was requested to replace.
@@ -21,18 +23,18 @@ struct Booking: Sendable {
     /// For a replacement without a group, the number of the trip's first booking.
     var tripStart: Int?
     var details = PassengerDetails()
-    // These four values are nil where the request had an invalid value.
+    // Each of the next four values is nil if the request had an invalid value for that field.
     var passengerAge: Int?
     var destination: String?
     var hasPet: Bool?
     var hasPromotion: Bool?
-    /// The amounts at acceptance. Nil if the destination was not registered.
+    /// The fare and taxes that applied when the request was accepted. Nil if the destination was not registered.
     var fare: FareAmounts?
-    /// The total of a firm or held price. The booking is confirmed at no other total.
+    /// The total of a firm or held price. The booking can be confirmed only at this total.
     var promisedTotal: Int?
     /// The current schedule of the flight; nil without a flight, and for a request that was just inserted.
     var schedule: Schedule?
-    /// The departure in the confirmation. Nil also if a release up to 0.3 has confirmed the booking.
+    /// The departure time stated in the confirmation. Also nil if a release up to 0.3 confirmed the booking.
     var confirmedDeparture: Timestamp?
     /// Whether a cancellation arrived while the booking was pending.
     var cancelRequested = false
@@ -45,9 +47,11 @@ struct Booking: Sendable {
     var email: String? { details.email }
     var flightID: String? { details.flightID }
     var departsAt: Timestamp? { schedule?.departsAt }
-    /// The group or exchange with which the booking was requested. Its reply waits for all of its bookings.
+    /// The group or exchange with which the booking was requested. The reply to that command is sent when all of its
+    /// bookings are decided.
     var partyID: String? { exchangeID ?? groupID }
 
-    /// Whether a message whose key names this publisher, or none, may act on the booking.
+    /// Whether a message may read or change the booking.
+    /// - Parameter publisher: the name in the message's routing key. A message without a name may access every booking.
     func isVisible(to publisher: String?) -> Bool { publisher == nil || self.publisher == publisher }
 }

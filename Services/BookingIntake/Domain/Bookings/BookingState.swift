@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The states of a booking, and what may happen in each. Every command about a booking asks here.
+/// The states of a booking, and the actions that each state allows. Every command about a booking checks these rules.
 ///
 ///                  replaced
 ///                     ▲
@@ -9,17 +9,17 @@ import CarameloContract
 ///        ▼            ▼           │ (operators only)
 ///     rejected    cancelled ◀─────┘
 ///
-/// A decided booking can be erased as well. It keeps its other state, and both must allow an action.
+/// A decided booking can also be erased. It then has two states, and both must allow an action.
 enum BookingState: Equatable, Sendable {
     case pending
     case confirmed
-    /// Confirmed, and its flight has left.
+    /// The booking is confirmed, and its flight has departed.
     case flown
     case cancelled(byAirline: Bool)
-    /// An exchange continues it as the booking with this request id. Its stored status is `cancelled`.
+    /// An exchange has replaced the booking by the booking with this request id. The stored status is `cancelled`.
     case replaced(by: String)
     case rejected
-    /// `customer.forget` has emptied it.
+    /// `customer.forget` has removed the personal data.
     case erased
 
     enum Action: CaseIterable, Sendable {
@@ -27,13 +27,14 @@ enum BookingState: Equatable, Sendable {
         /// `trip.cancel`, which never cancels a flown booking.
         case cancelUnflown
         case exchange
-        /// Any `booking.change`, even one that sets what is so already.
+        /// Any `booking.change`, even if it sets only the current values.
         case change
         case changeName
-        /// Of the e-mail address or the phone number.
+        /// A change of the e-mail address or the phone number.
         case changeContact
         case changeFlight
-        /// Another flight by `trip.change`, with which the airline also moves a passenger who has missed the flight.
+        /// A change of the flight by `trip.change`. Unlike ``changeFlight``, it lets the airline rebook a passenger who
+        /// has missed the flight.
         case rebook
         case comment
         case resend
@@ -46,10 +47,10 @@ enum BookingState: Equatable, Sendable {
         case refused(CommandReply)
     }
 
-    /// - Parameter isPublisher: whether the command came by a key with a publisher's name.
+    /// - Parameter isPublisher: whether the command's routing key contains a publisher's name.
     func permits(_ action: Action, isPublisher: Bool) -> Permission {
         switch (self, action) {
-        // It is remembered, and carried out with the confirmation.
+        // The cancellation is stored, and applied directly after the confirmation.
         case (.pending, .cancel), (.pending, .cancelUnflown): .allowed
         case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is still pending"))
         case (.pending, _): .deferred
@@ -89,7 +90,8 @@ enum BookingState: Equatable, Sendable {
 }
 
 extension Booking {
-    /// Its state, and ``BookingState/erased`` if it is that too. The first that refuses an action gives the reply.
+    /// The booking's state, together with ``BookingState/erased`` if the booking is erased. The first state that
+    /// refuses an action determines the reply.
     func states(hasDeparted: Bool) -> [BookingState] {
         let erased: [BookingState] = isErased ? [.erased] : []
         switch status {
@@ -98,7 +100,7 @@ extension Booking {
         case .cancelled:
             if let replacedBy { return erased + [.replaced(by: replacedBy)] }
             return erased + [.cancelled(byAirline: reason == BookingOutcome.Reason.flightCancelled.rawValue)]
-        // The cancellation that was remembered follows the confirmation in a moment.
+        // A cancellation that arrived while the booking was pending is about to be applied.
         case .confirmed where cancelRequested: return erased + [.cancelled(byAirline: false)]
         case .confirmed: return erased + [hasDeparted ? .flown : .confirmed]
         }

@@ -3,20 +3,21 @@ import CarameloContract
 /// Values of some or all ``PassengerField``s.
 typealias PassengerDetails = BookingChanged.Before
 
-/// A field of a booking that `booking.change` can set. Storage, changes, revisions, events, the history and erasure
-/// all follow from ``all``.
+/// A field of a booking that `booking.change` can set. The code for storage, changes, revisions, events, the history
+/// and erasure iterates over ``all``.
 struct PassengerField: Sendable {
     typealias Path<Root> = any WritableKeyPath<Root, String?> & Sendable
 
-    /// The column of `bookings`, which has the field's name in messages.
+    /// The column of `bookings`. Messages use the same name for the field.
     let column: StaticString
     let revisionColumn: StaticString
-    /// What the booking's state must allow for the field to change.
+    /// The action that the booking's state must allow before the field can change.
     let action: BookingState.Action
     /// Whether an erasure removes the value.
     let isPersonal: Bool
     /// Whether events and mails contain the value. Replies and the history always do.
     let isPublished: Bool
+    /// The next four properties locate the field in each type of message.
     let inRequest: @Sendable (BookingContents) -> String?
     let inChange: Path<BookingChange>
     let inDetails: Path<PassengerDetails>

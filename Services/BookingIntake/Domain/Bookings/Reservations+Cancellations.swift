@@ -1,8 +1,8 @@
 import CarameloContract
 
 extension Reservations {
-    /// Allows the cancellation of all bookings or of none, and frees the seats of the confirmed bookings. A pending
-    /// booking keeps its seat until it is confirmed and cancelled.
+    /// Checks that all of the bookings can be cancelled, and frees the seats of the confirmed bookings. A pending
+    /// booking keeps its seat until it has been confirmed and then cancelled.
     mutating func cancel(
         _ bookings: [Booking], as action: BookingState.Action = .cancel, by publisher: String?
     ) throws(DecisionError) {
@@ -11,8 +11,8 @@ extension Reservations {
         for booking in bookings where booking.status == .confirmed { seats.freeSeat(on: booking.flightID) }
     }
 
-    /// Cancels what is left of a group. Its replacements are members too, and `flight.cancel` may have rejected some
-    /// members.
+    /// Cancels the remaining members of a group. Replaced members are skipped, because their replacements are also
+    /// members. So are rejected members: `flight.cancel` may have rejected a part of the group.
     mutating func cancel(group members: [Booking], by publisher: String?) throws(DecisionError) {
         if members.allSatisfy({ $0.status == .rejected }) { throw .nothingToDo(BookingState.wasRejected) }
         let remaining = members.filter { $0.status != .rejected && $0.replacedBy == nil }

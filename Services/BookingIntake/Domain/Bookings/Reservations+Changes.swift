@@ -1,21 +1,23 @@
 import CarameloContract
 
-/// A change of one booking that is allowed, and not stored yet.
+/// A change of one booking that has passed all checks, but is not stored yet.
 struct Change {
     /// The booking before the change.
     let booking: Booking
-    /// The command's values, without those that a later command has replaced.
+    /// The command's values, except for the fields that a later command has already set.
     var values = PassengerDetails()
     /// The names of the fields that a later command has set.
     var outdated: [String] = []
     /// The revisions after the change.
     var revisions: Revisions
-    /// The replaced values. As in `booking.changed`, an empty text stands for no value.
+    /// The previous values of the changed fields. As in `booking.changed`, an empty string means that the field had no
+    /// value.
     var before = PassengerDetails()
 }
 
 extension Reservations {
-    /// Decides the same change for several bookings. A field whose revision is outdated for one is ignored for all.
+    /// Decides the same change for several bookings. If the revision of a field is outdated for any booking, that field
+    /// is ignored for all bookings.
     mutating func change(
         _ bookings: [(booking: Booking, earlier: EarlierEdits)], as command: BookingChange, by publisher: String?,
         move: BookingState.Action
@@ -32,9 +34,9 @@ extension Reservations {
         return changes
     }
 
-    /// Decides a change of the passenger's details or of the flight, and moves the seat.
-    /// - Parameter move: what the booking's state must allow for another flight.
-    /// - Returns: nil if later commands have set all of its fields.
+    /// Decides a change of the passenger's details or of the flight, and moves the seat if the flight changes.
+    /// - Parameter move: the action that the booking's state must allow for a change of the flight.
+    /// - Returns: nil if later commands have already set all fields of the command.
     mutating func change(
         _ booking: Booking, as command: BookingChange, after earlier: EarlierEdits, by publisher: String?,
         move: BookingState.Action = .changeFlight
@@ -54,7 +56,7 @@ extension Reservations {
         let actions = change.before.fields.map { $0.action == .changeFlight ? move : $0.action }
         try requireAllowed([.change] + actions, on: booking, by: publisher)
         if change.values.fields.isEmpty { return nil }
-        // The stored address is exempt, because publishers send unchanged fields along.
+        // Only a new e-mail address is validated, because publishers also send the fields that have not changed.
         if change.before.email != nil, let email = change.values.email, !AddressSyntax.isUsable(email) {
             let problem = Problem(field: "email", problem: "must be \(AddressSyntax.expectation)", code: .malformed)
             throw .refused(.invalid([problem]))
@@ -72,7 +74,8 @@ extension Reservations {
         let (current, new) = (seats[booking.flightID]?.stored, seats[flightID])
         let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)
         if let refusal = demand.refusal(by: new) { throw .refused(refusal.reply(about: flightID)) }
-        // A change keeps the price. So a publisher could otherwise book a cheap flight and move to an expensive one.
+        // A change keeps the original price. Without this check, a publisher could book a cheap flight and then move
+        // the booking to an expensive flight.
         if !isByAirline, let new, let paid = booking.fare {
             let eitherHasOwnFare = new.stored.hasOwnFare || current?.hasOwnFare == true
             if eitherHasOwnFare, new.fare.price().total > paid.price().total {

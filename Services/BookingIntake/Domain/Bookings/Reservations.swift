@@ -1,28 +1,29 @@
 import CarameloContract
 
-/// Why a command about bookings does not take effect now.
+/// The reason why a command about bookings is refused or must wait.
 enum DecisionError: Error, Equatable {
     /// The booking or group is not stored. Its request may still be queued.
     case unknown(Subject)
     /// The booking has no outcome yet.
     case pending(Subject)
     case refused(CommandReply)
-    /// A refusal that leaves nothing to do, and therefore needs no dead letter.
+    /// A refusal that needs no dead letter, because the command has nothing to do.
     case nothingToDo(CommandReply)
 }
 
-/// The bookings and seats on which commands are decided. A `publisher` is the name in a command's routing key, and nil
-/// stands for the airline.
+/// The bookings and seats that a transaction has loaded, against which commands are decided in memory.
+///
+/// In the methods, `publisher` is the name in the command's routing key, or nil for a command from the airline.
 struct Reservations {
-    /// By request id.
+    /// The loaded bookings, by request id.
     var bookings: [String: Booking] = [:]
-    /// The request ids of each group that a command names.
+    /// The request ids of the members of each group that a command names, by group id.
     var groups: [String: [String]] = [:]
     var seats = SeatInventory()
     /// The database's time.
     var now: Timestamp
 
-    /// The request ids of the bookings and groups among the subjects.
+    /// The request ids of the bookings among the subjects, including the members of groups.
     func requestIDs(of subjects: [Subject]) -> [String] {
         subjects.flatMap { subject -> [String] in
             switch subject {
@@ -36,8 +37,10 @@ struct Reservations {
     /// The stored bookings among the subjects.
     func bookings(of subjects: [Subject]) -> [Booking] { requestIDs(of: subjects).compactMap { bookings[$0] } }
 
-    /// The bookings that a command names, at least one for each subject. Another publisher's booking is refused before
-    /// an unknown booking is awaited, so that a publisher cannot delay the commands of others.
+    /// Returns the bookings that a command names, at least one for each subject.
+    ///
+    /// Ownership is checked before existence. Otherwise a publisher could name another publisher's booking together
+    /// with an unknown booking, and delay the other publisher's commands while its own command waits.
     func find(_ subjects: [Subject], for publisher: String?) throws(DecisionError) -> [Booking] {
         let found = subjects.map { (subject: $0, bookings: bookings(of: [$0])) }
         for (subject, bookings) in found where !bookings.allSatisfy({ $0.isVisible(to: publisher) }) {
@@ -64,7 +67,7 @@ struct Reservations {
 }
 
 extension CommandReply {
-    /// The refusal of a command whose booking or group is not stored, or is another publisher's.
+    /// The refusal of a command whose booking or group is not stored, or belongs to another publisher.
     static func notFound(_ subject: Subject) -> CommandReply {
         switch subject {
         case .booking(let id): .failed(.notFound, "no request \(id) is stored")

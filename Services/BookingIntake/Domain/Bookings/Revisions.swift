@@ -1,6 +1,6 @@
-/// The revision of the last change of each of a booking's fields.
+/// The revision with which each field of a booking was last changed.
 struct Revisions {
-    /// By the field's name; absent where no change had a revision.
+    /// The revisions by field name. A field is absent if none of its changes had a revision.
     var values: [String: Int] = [:]
 
     /// The names of the fields that already have this revision or a later revision.
@@ -8,6 +8,7 @@ struct Revisions {
         revision.map { revision in values.filter { $0.value >= revision }.map(\.key) } ?? []
     }
 
+    /// Sets the field's revision. A change without a revision is always accepted.
     /// - Returns: false if the field already has this revision or a later revision.
     mutating func advance(_ field: PassengerField, to revision: Int?) -> Bool {
         guard let revision else { return true }
@@ -17,7 +18,7 @@ struct Revisions {
     }
 }
 
-/// What the commands before a change or comment mean for that command.
+/// The effects of earlier commands on a change or comment for one booking.
 struct EarlierEdits {
     /// Whether a copy of the change has been applied.
     var isApplied = false

@@ -1,9 +1,13 @@
 import CarameloContract
 
-/// A word or phrase of a comment with its weight, or a break.
+/// A unit of a comment for ``SentimentAnalysis``: a word or phrase from the lexicon `words.tsv`, an unknown word, or a
+/// boundary between clauses.
 enum CommentToken {
+    /// Punctuation or a line break, which ends the scope of a negator.
     case boundary
+    /// A word such as "not".
     case negator(topics: [CommentTopic])
+    /// Any other word or phrase. `hasNegator` is true if the phrase contains a negator, and must not be negated again.
     case term(weight: Double, topics: [CommentTopic], hasNegator: Bool)
 
     private struct Entry {
@@ -12,7 +16,7 @@ enum CommentToken {
         let topics: [CommentTopic]
     }
 
-    /// By word, phrase, emoji or `prefix*`.
+    /// The lexicon. A key is a word, a phrase, an emoji or a `prefix*`.
     private static let table: [String: Entry] = {
         var table: [String: Entry] = [:]
         for line in Embedded.words_tsv.split(separator: "\n").dropFirst() {
@@ -28,6 +32,7 @@ enum CommentToken {
     /// The length of the longest `prefix*`. Trying longer prefixes would take quadratic time for a long word.
     private static let longestPrefix = table.keys.filter { $0.hasSuffix("*") }.map { $0.utf8.count - 1 }.max() ?? 0
 
+    /// Splits a text into tokens. Phrases of three or two words take precedence over single words.
     static func of(_ text: String) -> [CommentToken] {
         let words = split(text)
         var tokens: [CommentToken] = []
@@ -56,7 +61,8 @@ enum CommentToken {
         return .term(weight: weight, topics: entry.topics, hasNegator: hasNegator)
     }
 
-    /// The entry of a single word: itself, else the longest prefix, else the same with fewer repeated letters.
+    /// The lexicon key for a single word. The candidates are the word itself, then its longest prefix, and then the
+    /// word with fewer repeated letters.
     private static func entry(of word: String) -> String? {
         if table[word] != nil { return word }
         for length in stride(from: min(word.utf8.count, longestPrefix), to: 2, by: -1) {
@@ -70,7 +76,7 @@ enum CommentToken {
         return nil
     }
 
-    /// The word with runs of three or more equal letters cut.
+    /// Shortens each run of three or more equal letters to `length` letters.
     private static func withRuns(_ word: String, cutTo length: Int) -> String {
         var result = ""
         var rest = word[...]
@@ -84,7 +90,8 @@ enum CommentToken {
 
     private static let punctuation: Set = [".", ",", ";", ":", "!", "?", "(", ")", "¡", "¿", "…", "\n"]
 
-    /// The words without accents and apostrophes, the breaks and the emoji.
+    /// Splits a text into words, punctuation marks and emoji. The words are in lower case, without accents and
+    /// apostrophes.
     private static func split(_ text: String) -> [String] {
         var words: [String] = []
         var word = ""
@@ -111,6 +118,7 @@ enum CommentToken {
         return words
     }
 
+    /// The letter in lower case and without its accent, or the digit; nil for any other character.
     private static func folded(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
         switch scalar {
         case "a"..."z", "0"..."9": scalar
@@ -122,7 +130,7 @@ enum CommentToken {
     private static let foldedLetters: [Unicode.Scalar: Unicode.Scalar] = {
         let pairs = zip("áàâäãåéèêëíìîïóòôöõúùûüñçý".unicodeScalars, "aaaaaaeeeeiiiiooooouuuuncy".unicodeScalars)
         var letters = Dictionary(uniqueKeysWithValues: pairs.map { ($0, $1) })
-        // The capitals stand 32 before the small letters.
+        // In Latin-1, the code point of a capital letter is 32 less than that of the small letter.
         for (letter, folded) in letters { letters[Unicode.Scalar(letter.value - 32) ?? letter] = folded }
         return letters
     }()

@@ -1,18 +1,18 @@
 import CarameloContract
 
-/// The sentiment and topics of a comment in Spanish or English, from a lexicon of weighted words and phrases. About one
-/// comment in four is misclassified, but totals are reliable.
+/// Determines the sentiment and topics of a Spanish or English comment with a lexicon of weighted words and phrases.
+/// About one comment in four is misclassified, but totals over many comments are reliable.
 struct SentimentAnalysis: Sendable {
     let sentiment: Sentiment
     /// From -1 to 1.
     let score: Double
     let topics: [CommentTopic]
 
-    /// How many steps a negator reaches.
+    /// The number of tokens after a negator to which the negation applies.
     private static let negationScope = 4
-    /// What a negated weight is multiplied by.
+    /// The factor by which a negation multiplies a weight.
     private static let negationFactor = -0.7
-    /// The weight of a negator that reaches no weighted word.
+    /// The weight of a negator that has no weighted word in its scope.
     private static let loneNegatorWeight = -0.8
     /// Pulls the score towards 0 while there is little evidence.
     private static let smoothing = 2.0

@@ -1,13 +1,14 @@
 import CarameloContract
 
-/// The time zones of a flight's two places, as the SQL function `zones_of` returns them.
+/// The time zones of a flight's origin and destination, as the SQL function `zones_of` returns them.
 ///
-/// Public events do not have the zones, because an event keeps its bytes when a place gets another zone.
+/// Public events do not contain the zones, because an event must remain byte-identical when it is published again, even
+/// if an airport's zone has changed.
 struct FlightZones: Sendable {
     let origin: String?
     let destination: String?
 
-    /// Nil if neither place has a zone.
+    /// Parses two zone names that are separated by a space. Nil if neither airport has a zone.
     init?(_ text: String?) {
         guard let parts = text?.split(separator: " ", omittingEmptySubsequences: false), parts.count == 2 else {
             return nil

@@ -1,14 +1,14 @@
 import CarameloContract
 
-/// What the cancellation of a flight means for its passengers. They move to the first of the other flights that has
-/// seats, in the order of their bookings, and families together.
+/// Assigns the passengers of a cancelled flight to alternative flights. In the order of their bookings, passengers move
+/// to the first alternative that has enough seats. Groups and families stay together.
 struct Rebooking {
-    /// Each of the other flights, with the bookings that move there.
+    /// Each alternative flight, with the bookings that move to that flight.
     let moves: [(target: SeatedFlight, bookings: [Booking])]
     /// The bookings that lose their seats.
     let stranded: [Booking]
 
-    /// - Parameter passengers: the bookings with a seat on `flight`, by number.
+    /// - Parameter passengers: the bookings with a seat on `flight`, ordered by number.
     init(
         _ command: FlightCancel, of flight: SeatedFlight, passengers: [Booking], seats: SeatInventory
     ) throws(CommandReply) {

@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension FlightSchedule {
-    /// Why the command can't be applied to the stored flight; nil if it can.
+    /// The refusal of this command for the stored flight; nil if the command can be applied.
     func refusal(by flight: SeatedFlight?, isDestinationKnown: Bool, now: Timestamp) -> CommandReply? {
         if flight?.isCancelled == true {
             return .failed(.flightCancelled, "the flight was cancelled: schedule another one")

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// A flight's times and origin at one moment, as the SQL function `schedule_of` returns them.
+/// A snapshot of a flight's times and origin, as the SQL function `schedule_of` returns them.
 struct Schedule: Sendable {
     let departsAt: Timestamp
     let arrivesAt: Timestamp?
@@ -9,6 +9,7 @@ struct Schedule: Sendable {
 }
 
 extension Schedule {
+    /// Parses the departure and arrival in milliseconds and the origin, which are separated by spaces.
     init?(_ text: String?) {
         // Split bytes, because an origin that begins with a combining mark forms one character with the separator.
         let parts = text?.utf8.split(separator: UInt8(ascii: " "), maxSplits: 2, omittingEmptySubsequences: false)

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// What a request, quote, hold or move needs from a flight.
+/// The conditions that a flight must meet for a request, quote, hold or change of flight.
 struct SeatDemand {
     /// Nil for any destination.
     var destination: String?
@@ -12,7 +12,7 @@ struct SeatDemand {
     /// The airline can move passengers onto a flight after its sale has ended.
     var isByAirline = false
 
-    /// The first reason, in the contract's order, why the flight can't meet the demand.
+    /// The reason why the flight cannot meet the demand, or nil. The contract defines the order of the checks.
     func refusal(by flight: SeatedFlight?) -> SaleRefusal? {
         guard let flight else { return .unknownFlight }
         if flight.isCancelled { return .flightCancelled }
@@ -20,7 +20,8 @@ struct SeatDemand {
         if let origin, let actual = flight.stored.origin, origin != actual { return .wrongOrigin }
         if flight.hasDeparted { return .flightDeparted }
         if flight.isSaleClosed, !isHeld, !isByAirline { return .saleClosed }
-        // If the database's clock is set back, an expired hold is valid again, although its seats may have been sold.
+        // A held seat is checked too. If the database's clock is set back, an expired hold becomes valid again,
+        // although its seats may have been sold.
         let available = isHeld ? flight.stored.seats - flight.taken : flight.free
         return available >= seats ? nil : .flightFull
     }

@@ -1,8 +1,9 @@
-/// Counts the seats that are taken and freed on some flights.
+/// Tracks in memory the seats that a transaction takes and frees.
 struct SeatInventory {
     /// The flights before any seat was taken or freed.
     let flights: [StoredKey: SeatedFlight]
-    /// The taken seats less the freed seats. A seat can also be freed on a flight that is not among ``flights``.
+    /// The net number of seats taken on each flight, which is negative if more seats were freed. Seats can also be
+    /// freed on a flight that is not among ``flights``.
     private(set) var taken: [StoredKey: Int] = [:]
     private var takenFromHolds: [StoredKey: Int] = [:]
 
@@ -20,6 +21,7 @@ struct SeatInventory {
     /// - Parameter id: `nil` for a booking without a flight.
     mutating func takeSeat(on id: String?, isHeld: Bool = false) { count(1, on: id, isHeld: isHeld) }
 
+    /// Frees one seat.
     /// - Parameter isHeld: whether the seat returns to its hold.
     mutating func freeSeat(on id: String?, isHeld: Bool = false) { count(-1, on: id, isHeld: isHeld) }
 

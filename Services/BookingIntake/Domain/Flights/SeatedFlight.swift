@@ -17,7 +17,7 @@ struct SeatedFlight {
     var departsAt: Timestamp { stored.departsAt }
     var free: Int { max(0, stored.seats - taken - held) }
 
-    /// The flight as queries show it.
+    /// The flight as it appears in replies to queries.
     var reply: Flight {
         var flight = stored
         flight.seatsHeld = held

@@ -1,38 +1,42 @@
 import CarameloContract
 
-/// What an ordered command touches. The command's place in the order and its locks both follow from this declaration.
+/// The read and write set of an ordered command. The inbox derives both the command's dependencies and its locks from
+/// this declaration.
 struct AccessSet: Sendable {
-    /// What a command does with seats.
+    /// The effect of a command on seats.
     enum Seats: Sendable {
         case untouched
         /// The command cancels its bookings.
         case freed
         /// The command moves its bookings to a flight.
         case moved(to: String)
-        /// The command cancels its bookings, and takes a seat for each. Nil stands for the booking's own flight.
+        /// The command cancels its bookings, and takes a seat for each. The values are the new flights; nil stands for
+        /// the booking's own flight.
         case exchanged(for: [String?])
-        /// The command sets a flight's terms. Another departure changes all bookings of the flight.
+        /// The command registers or changes a flight. A new departure time affects all bookings on the flight.
         case scheduled(flight: String, departure: Timestamp)
         /// The command moves the passengers of a flight to other flights, or cancels their bookings.
         case vacated(flight: String, to: [String])
     }
 
-    /// Later commands that depend on one of these subjects wait for the command.
+    /// The subjects that the command changes. Later commands that depend on one of these subjects wait for the command.
     var writes: [Subject]
-    /// The bookings that the command requests. Later commands about them wait, too. Earlier commands about them are
-    /// waiting for the request, so the command does not depend on these subjects.
+    /// The bookings that the command creates. Later commands about these bookings wait for the command. The command
+    /// does not depend on these subjects, because any earlier command about such a booking is waiting for the booking
+    /// to be created.
     var creates: [Subject] = []
-    /// Further subjects on which the command depends.
+    /// The subjects that the command reads, but does not change.
     var reads: [Subject] = []
     var seats: Seats
-    /// Whether the command follows the earlier schedules of the flights whose seats it changes. Those schedules arrive
-    /// through another queue.
+    /// Whether the command must wait for the earlier `flight.schedule` commands of its flights, which arrive through
+    /// another queue.
     var followsSchedules = false
 
-    /// The bookings that the command changes or requests by their ids.
+    /// The bookings that the command changes or creates, without the members of groups that it names.
     var bookingsNamed: [Subject] { (writes + creates).filter { if case .booking = $0 { true } else { false } } }
 
-    /// Whether the command changes only bookings that it names, so that it can share a transaction with others.
+    /// Whether the command can share a transaction with other commands. That requires that it changes only bookings and
+    /// groups, and creates no booking.
     var isBatched: Bool {
         creates.isEmpty
             && writes.allSatisfy { subject in
@@ -50,8 +54,8 @@ struct AccessSet: Sendable {
 
     /// The subjects whose earlier commands must take effect first.
     ///
-    /// A command that needs seats depends on a flight's passengers only while too few seats are free. Otherwise one
-    /// passenger's waiting command would delay every move to that flight.
+    /// A command that needs seats depends on a flight's passengers only while too few seats are free. Otherwise a
+    /// single passenger's waiting command would delay every move to that flight.
     func dependencies(in state: Reservations) -> [Subject] {
         let bookings = state.bookings(of: writes)
         let own = writes + reads + bookings.flatMap(\.subjects) + bookings.compactMap(\.email).map(Subject.person)

@@ -1,20 +1,21 @@
-/// The rule of order: a command waits behind the last unfinished earlier command that changes one of its
-/// dependencies. Commands are numbered by arrival, and wait only for lower numbers, so waits cannot form a cycle.
+/// Determines which earlier command a command must wait for.
 ///
-/// A command of another batch is unfinished until its row is deleted, so that its events are published first, too.
+/// A command waits for the last unfinished earlier command that changes one of its dependencies. Commands are numbered
+/// by arrival, and wait only for lower numbers, so waits cannot form a cycle. A command of another batch counts as
+/// unfinished until its row is deleted, which ensures that its events are also published first.
 struct CommandOrder: Sendable {
-    /// The commands of the batch that have taken effect.
+    /// The numbers of the commands in this batch that have taken effect.
     var finished: Set<Int>
-    /// The commands that change each subject, by the subject's key.
+    /// The numbers of the commands that change each subject, by the subject's key.
     var commands: [String: [Int]] = [:]
-    /// For each command of the batch that waits behind another, the number of that other command.
+    /// The predecessor of each waiting command in this batch, by command number.
     private var predecessors: [Int: Int] = [:]
 
     init(finished: Set<Int> = []) { self.finished = finished }
 
-    /// Finds the command behind which a command must wait. Commands in a row wait behind the same command, and
-    /// therefore wake together.
-    /// - Parameter previous: an earlier command about the same subject, if the caller knows of one.
+    /// Returns the number of the command that must finish first, or nil. If that command is itself waiting, its
+    /// predecessor is returned instead, so that a chain of commands is woken together.
+    /// - Parameter previous: an earlier command about the same subject, if the caller knows of such a command.
     mutating func predecessor(of number: Int, dependingOn subjects: [Subject], previous: Int? = nil) -> Int? {
         let earlier = subjects.flatMap { commands[$0.key] ?? [] } + (previous.map { [$0] } ?? [])
         let unfinished = earlier.filter { $0 < number && !finished.contains($0) }
@@ -22,7 +23,8 @@ struct CommandOrder: Sendable {
         return predecessors[number]
     }
 
-    /// After a command has moved bookings, their other commands count among those of the new flight's passengers.
+    /// Records that a command has moved bookings to another flight. The other commands about these bookings then also
+    /// count as commands about the passengers of that flight.
     mutating func recordMoves(of accessSet: AccessSet, in state: Reservations) {
         guard case .moved(let flight) = accessSet.seats else { return }
         let others = state.bookings(of: accessSet.writes).flatMap(\.subjects).flatMap { commands[$0.key] ?? [] }

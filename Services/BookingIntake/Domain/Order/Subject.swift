@@ -1,18 +1,19 @@
-/// What a command is about. Commands about the same subject take effect in their order.
+/// An entity to which a command applies. Commands about the same subject take effect in the order of their arrival.
 enum Subject: Hashable, Sendable {
     case booking(String)
     case group(String)
     case destination(String)
     case flight(String)
+    /// The subject that all `customer.forget` commands share.
     case erasures
-    /// The seats of a flight that `flight.cancel` ends, or moves passengers to.
+    /// The seats of a flight that `flight.cancel` cancels, or to which it moves passengers.
     case seats(flight: String)
     /// All confirmed bookings of a flight, and their groups.
     case passengers(flight: String)
     /// The person whom `customer.forget` erases.
     case person(email: String)
 
-    /// The stored form: a word, a blank, and the id.
+    /// The form in which the subject is stored: its kind, a space, and its id.
     var key: String {
         switch self {
         case .booking(let id): "booking " + id

@@ -1,8 +1,8 @@
 import CarameloContract
 
 extension FareAmounts {
-    /// The amounts at which a seat is offered and sold. Held amounts come first. Otherwise each amount that the flight
-    /// has replaces the destination's amount.
+    /// The amounts at which a seat is offered and sold. A held fare takes precedence. Otherwise the flight's own base
+    /// fare and tax, where set, override the destination's amounts.
     static func chosen(destination: FareAmounts, flight: Flight?, held: FareAmounts?) -> FareAmounts {
         held
             ?? FareAmounts(

@@ -6,9 +6,10 @@ struct HoldKey: Hashable, Sendable {
     let id: String
 }
 
-/// A granted or refused hold, with the reply that its duplicates get.
+/// A granted or refused hold. Its reply is stored, so that duplicates get the same reply.
 struct Hold {
-    /// The ``contentHash`` of a hold that was released before its command arrived.
+    /// The ``contentHash`` of a hold that was released before its `seats.hold` arrived. This value matches any
+    /// contents.
     static let anyContents = 0
 
     let key: HoldKey

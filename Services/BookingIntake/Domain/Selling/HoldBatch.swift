@@ -4,11 +4,13 @@ import CarameloContract
 struct HoldBatch {
     let settings: SaleSettings
     var flights: [StoredKey: SeatedFlight]
+    /// The stored holds and the holds that this batch has decided, for detecting duplicates.
     var known: [HoldKey: Hold] = [:]
-    /// The held seats by publisher.
+    /// The number of seats that each publisher holds.
     var held: [String: Int] = [:]
     let now: Timestamp
-    /// The holds to store, including refused ones. A redelivery must not hold seats that the sender was refused.
+    /// The holds to store. Refused holds are stored too, so that a redelivery cannot hold seats after the sender has
+    /// received a refusal.
     private(set) var new: [Hold] = []
 
     mutating func decide(_ hold: SeatHold, as key: HoldKey) -> Answer<HoldAnswer> {

@@ -1,9 +1,11 @@
 import CarameloContract
 
-/// What is stored when a booking is rejected.
+/// The values that are stored when a booking is rejected.
 struct Rejection {
     let reason: String?
+    /// The actual price, if it differs from the request's `expected_total`.
     var currentTotal: Int?
+    /// Whether the passenger gets no mail about the rejection.
     var isUnmailed = false
 }
 
@@ -11,13 +13,14 @@ extension Rejection {
     init(_ refusal: SaleRefusal) { self.init(reason: refusal.rawValue) }
 }
 
-/// Gives new bookings their seats and fares.
+/// Assigns seats and fares to new bookings in memory, and rejects the bookings that cannot be sold.
 struct Sale {
-    /// A booking that was just inserted, with its destination's fare and with `expected_total` as its promised total.
+    /// A booking that was just inserted. Its fare is still the destination's fare, and its promised total is the
+    /// request's `expected_total`.
     struct Request {
         let booking: Booking
         var holdID: String?
-        /// Whose hold the request names, if that is not the booking's publisher.
+        /// The publisher that owns the hold; nil for the booking's own publisher.
         var holder: String?
         /// The amounts of the replaced booking, if the request keeps its seat, base fare and tax.
         var keptFare: FareAmounts?
@@ -33,7 +36,7 @@ struct Sale {
     var seats: SeatInventory
     /// The valid holds that the requests name.
     var holds: [HeldSeats.Key: HeldSeats] = [:]
-    /// By booking number.
+    /// The rejected requests, by booking number.
     private(set) var rejections: [Int: Rejection] = [:]
     /// The prices that are held or differ from the destination's price, by booking number.
     private(set) var prices: [Int: (price: Price, hold: HeldSeats?)] = [:]
@@ -58,13 +61,14 @@ struct Sale {
             if isHeld, let key = request.hold { holds[key]?.used -= 1 }
             rejections[request.booking.number] = Rejection(reason: BookingOutcome.Reason.group.rawValue)
         }
-        // The shop shows the new price to the customer, so a mail about the rejection would only confuse.
+        // If a price has changed, the shop shows the new price to the customer, so a mail about the rejection would
+        // only confuse.
         if party.contains(where: { rejections[$0.booking.number]?.currentTotal != nil }) { omitMails(to: party) }
         return false
     }
 
-    /// Books a party in place of other bookings, whose seats count as free for the party. If the party is rejected, the
-    /// other bookings keep their seats, and there is nothing to tell the passengers.
+    /// Books a party as a replacement for other bookings, whose seats count as free. If the party is rejected, the
+    /// other bookings keep their seats, and the passengers get no mail.
     /// - Returns: whether the party is booked.
     mutating func decide(_ party: [Request], replacing replaced: [Booking], keepingFares: Bool = false) -> Bool {
         var party = party
@@ -82,6 +86,8 @@ struct Sale {
         }
     }
 
+    /// Takes a seat for the request, and determines its price.
+    /// - Returns: the rejection, or nil on success.
     private mutating func takeSeat(for request: Request) -> Rejection? {
         let booking = request.booking
         guard let destinationFare = booking.fare else {

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The airline's rules for requests, holds and points.
+/// The settings that govern requests, holds and loyalty points.
 struct SaleSettings: Sendable {
     var currency = Currency.cop
     /// The amount that earns a loyalty point.
@@ -10,12 +10,12 @@ struct SaleSettings: Sendable {
     /// Whether a request without `flight_id` is invalid.
     var requiresFlight = false
     var maxHoldSeconds = 1_800
-    /// The most seats that one publisher may hold at a time.
+    /// The maximum number of seats that one publisher may hold at a time.
     var maxHeldSeats = 2_000
 
     func points(for price: BookingPriced) -> Int { Loyalty.points(forTotal: price.totalPrice, per: pointAmount) }
 
-    /// A request with the problem of a missing flight, if these settings or the request's hold need a flight.
+    /// Returns the request, marked as invalid if it lacks a flight that these settings or its hold require.
     func validated(_ request: ReceivedRequest) -> ReceivedRequest {
         var request = request
         if requiresFlight || request.contents.holdID != nil { request.requireFlight() }

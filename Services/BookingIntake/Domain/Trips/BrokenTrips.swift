@@ -9,8 +9,8 @@ extension TripLeg {
 }
 
 extension Trip {
-    /// The bookings whose passenger can no longer take the flights in the order in which they were sold, whatever has
-    /// caused that. Each conflict is listed for the bookings on both of its flights.
+    /// The bookings whose passenger can no longer take the trip's flights in the order in which they were sold, for any
+    /// reason. Each conflict is listed for the bookings on both of its flights.
     var conflicts: [(booking: Booking, flights: FlightConflict)] {
         let named = seated.filter { $0.passengerName != nil }
         let passengers = Dictionary(grouping: named) { $0.passengerName.map(Text.folded) }
@@ -34,9 +34,11 @@ extension Trip {
 }
 
 extension BrokenTrip {
-    /// A trip with other flights breaks if it loses a flight, or if its flights can no longer be taken in the order in
-    /// which they were sold.
-    /// - Parameter new: what replaces `flight`; nil if the group loses its seats.
+    /// Checks a group's trip after one of its flights was cancelled or rescheduled. Nil if the trip is not broken.
+    ///
+    /// A trip that has further flights is broken if it loses the flight, or if its flights can no longer be taken in
+    /// the order in which they were sold.
+    /// - Parameter new: the leg that replaces `flight`; nil if the group loses its seats.
     init?(group: String, members: [Booking], replacing flight: Flight, with new: TripLeg?) {
         let trip = Trip(members)
         let sold = trip.seated.first { $0.flightID == flight.flightID }.flatMap(trip.soldDeparture) ?? flight.departsAt
@@ -55,8 +57,9 @@ extension BrokenTrip {
         self.init(groupID: group, legs: others)
     }
 
-    /// A trip breaks if a passenger's flights are out of order after a move.
-    /// - Parameter moved: the request ids of the bookings with new flights.
+    /// Checks a trip after some bookings were moved to other flights. Nil unless the trip has a group, and a
+    /// passenger's flights are out of order.
+    /// - Parameter moved: the request ids of the moved bookings.
     init?(_ trip: Trip, afterMoving moved: Set<String>) {
         let seats = trip.seated.compactMap { booking -> TripLeg.Seat? in
             guard let leg = TripLeg(booking) else { return nil }

@@ -1,8 +1,8 @@
 import CarameloContract
 
 extension Reservations {
-    /// Allows an exchange for all of its bookings or for none. ``Sale`` then decides on the seats and the prices.
-    /// - Returns: each replaced booking, and the request that continues it.
+    /// Checks that all bookings of an exchange can be replaced. ``Sale`` then decides on the seats and the prices.
+    /// - Returns: each replaced booking with the request for its replacement.
     func exchange(_ exchange: TripExchange, by publisher: String?) throws(DecisionError) -> [(
         replaced: Booking, request: ReceivedRequest
     )] {
@@ -22,7 +22,7 @@ extension Reservations {
 }
 
 extension Booking {
-    /// A fare belongs to the seat that was sold.
+    /// The fields of the request that conflict with `keep_fare`. A fare can be kept only for the seat that was sold.
     fileprivate func problemsWithKeptFare(in request: BookingContents) -> [(field: String, problem: String)] {
         var problems: [(field: String, problem: String)] = []
         if let other = request.destination, other != destination {

@@ -19,8 +19,8 @@ struct Trip {
     /// The bookings that have a seat.
     var seated: [Booking] { bookings.filter { $0.status == .confirmed || $0.status == .pending } }
 
-    /// The departure with which a leg was first sold, which tells its place in the trip. The current departures would
-    /// not do, because a delay or an exchange may have reversed them.
+    /// The departure time with which a leg was first sold, which determines the leg's position in the trip. The current
+    /// departure times are unsuitable, because a delay or an exchange may have reversed their order.
     func soldDeparture(of booking: Booking) -> Timestamp? {
         var first = booking
         while let replaced = first.replaces.flatMap({ byRequestID[$0] }) { first = replaced }
@@ -41,7 +41,7 @@ extension [Booking] {
         throw .refused(.invalid([Problem(field: field, problem: problem, code: .notAllowed)]))
     }
 
-    /// Refuses one new name for different passengers.
+    /// Refuses a change of name for bookings that belong to different passengers.
     func requireOneName() throws(DecisionError) {
         if Set(compactMap(\.passengerName)).count <= 1 { return }
         let problem = "can be set only for bookings that have the same name"

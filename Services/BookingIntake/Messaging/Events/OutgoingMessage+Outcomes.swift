@@ -3,8 +3,9 @@ import CarameloContract
 import CarameloRuntime
 
 extension OutgoingMessage {
-    /// A copy of an outcome for the listeners of `booking_outcomes`. The permissions in earlier definitions don't cover
-    /// that exchange, so the copy gets there by a second routing key in the header `BCC`, which the broker removes.
+    /// A copy of an outcome for the listeners of the exchange `booking_outcomes`. The broker permissions of earlier
+    /// releases do not allow publishing to that exchange. The copy is therefore routed there by a second routing key in
+    /// the `BCC` header, which the broker removes.
     func copy(forPublisher publisher: String, _ status: String) -> OutgoingMessage {
         var message = message
         message.headers["BCC"] = .array([.text(RoutingKey.forPublishers)])

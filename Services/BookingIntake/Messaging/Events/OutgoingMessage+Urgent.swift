@@ -3,10 +3,12 @@ import CarameloContract
 import CarameloRuntime
 
 extension OutgoingMessage {
-    /// The copies of an event for our own services, in place of its bundle, if the passenger's mail is urgent.
+    /// The copies of an event that Caramelo's services receive instead of its bundle when the passenger's mail is
+    /// urgent.
     ///
-    /// The bindings would put the event behind notifier's backlog, and they cannot change while older replicas declare
-    /// them. So each copy is addressed to its queue, and has its origin in headers, like a retry.
+    /// The bindings would queue the event behind notifier's backlog, and cannot be changed while older replicas still
+    /// declare them. Each copy is therefore sent directly to its queue. As in a retry, headers contain the original
+    /// exchange and routing key.
     func urgentCopies(along route: Route) -> [OutgoingMessage] {
         var copy = onlyForUs.message
         copy.headers[FailureHeader.exchange] = .text(Exchange.eventBundles)

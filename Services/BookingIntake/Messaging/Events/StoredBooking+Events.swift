@@ -15,13 +15,13 @@ extension StoredBooking {
         return event.inEpoch(request.epoch)
     }
 
-    /// The events of all outcomes so far, and those that accompany a confirmation.
+    /// The events of all outcomes so far, including the events that accompany a confirmation.
     func events(causedBy cause: Delivery?) -> [OutgoingMessage] {
         if booking.isRecord { return outcomes.suffix(1).map { .event($0.recorded.inEpoch($0.epoch), causedBy: cause) } }
         return outcomes.flatMap { events(of: $0, causedBy: cause) } + accompanyingEvents(causedBy: cause)
     }
 
-    /// The events that accompany its confirmation.
+    /// `customer.registered` and `loyalty.awarded`, if they apply to the confirmation.
     func accompanyingEvents(causedBy cause: Delivery?) -> [OutgoingMessage] {
         var messages: [OutgoingMessage] = []
         if let registration {
@@ -38,7 +38,7 @@ extension StoredBooking {
         return outcomes.suffix(1).flatMap { events(of: $0, causedBy: cause) }
     }
 
-    /// One message for all listeners and our own services, and a copy for the booking's publisher.
+    /// The messages for one outcome: the public event, a copy for the booking's publisher, and any urgent copies.
     func events(of outcome: BookingOutcome, causedBy cause: Delivery?) -> [OutgoingMessage] {
         let isUrgent = outcome.isCausedByAirline
         let event = OutgoingMessage.event(
@@ -48,14 +48,14 @@ extension StoredBooking {
             + (isUrgent ? event.urgentCopies(along: RouteTable.routes.bookingCancelled.route) : [])
     }
 
-    /// The outcome for our own services; nil if they get the public event.
+    /// The variant of the outcome for Caramelo's own services; nil if they receive the public event.
     private func copyForServices(of outcome: BookingOutcome) -> BookingOutcome? {
         let isUnmailed = decision?.isUnmailed == true
         guard !hasKnownDestination || isUnmailed || zones != nil else { return nil }
         var copy = hasKnownDestination ? outcome : outcome.withoutDestination
         // notifier sends no mail without an address.
         if isUnmailed { copy.email = nil }
-        // notifier sends a new confirmation without a query.
+        // With the time zones, notifier can send a new confirmation without querying the booking.
         copy.setZones(zones)
         return copy
     }

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The outcomes of a booking, as the contract describes them.
+/// Builds the contract's ``BookingOutcome`` values from a stored booking.
 extension StoredBooking {
     /// The confirmation or rejection, then the cancellation if there is one. Empty while the booking is pending.
     var outcomes: [BookingOutcome] {
@@ -39,7 +39,8 @@ extension StoredBooking {
         return outcome
     }
 
-    /// The reply to a query for the booking, or to a duplicate of its request. Only replies have the unpublished fields.
+    /// The reply to a query for the booking, or to a duplicate of its request. Only replies contain the unpublished
+    /// fields.
     var reply: BookingStatus {
         guard var outcome = latest else { return .pending(requestID: booking.requestID, bookingNumber: booking.number) }
         outcome.set(PassengerField.all.filter { !$0.isPublished }, from: booking.details)
@@ -47,7 +48,8 @@ extension StoredBooking {
         return .decided(outcome)
     }
 
-    /// The details with which the booking was decided. If that address is erased, the present address replaces it.
+    /// The passenger's details at the time of the decision. If that e-mail address has been erased, the current address
+    /// is used instead.
     var originalDetails: PassengerDetails {
         guard var details = decision?.details else { return booking.details }
         details.email = details.email ?? booking.email
@@ -110,8 +112,8 @@ extension Booking.Status {
 }
 
 extension BookingOutcome {
-    /// What our own services get if the destination is not registered. Otherwise stats would keep statistics under
-    /// any name that somebody typed, and notifier would mail that name.
+    /// The outcome that Caramelo's own services receive if the destination is not registered. Otherwise stats would
+    /// keep statistics under an arbitrary name that a user has typed, and notifier would put that name in a mail.
     var withoutDestination: BookingOutcome {
         var outcome = self
         outcome.destination = nil

@@ -2,15 +2,16 @@ import CarameloAMQP
 import CarameloPostgres
 import CarameloRuntime
 
-/// Thrown for messages of a term that has ended. The broker gives them to the next consumer.
+/// Thrown when a consumer appends messages after its term of the lease has ended. The broker redelivers the messages to
+/// the next consumer.
 struct LeaseLost: Error, CustomStringConvertible {
     let description = "another consumer has taken over the queue"
 }
 
 extension BookingStore {
-    /// Appends messages of one queue to the inbox. If the queue has a lease, leaves out those that the broker has
-    /// redelivered after they were appended.
-    /// - Returns: where the new commands of each publisher begin.
+    /// Appends messages from one queue to the inbox. If the queue has a lease, redelivered messages that are already in
+    /// the inbox are skipped.
+    /// - Returns: a cursor for each publisher that has new commands.
     /// - Throws: ``LeaseLost``.
     func appendToInbox(_ batch: [Delivery], labels: [InboxLabel]) async throws -> [ClaimCursor] {
         guard let first = batch.first else { return [] }
@@ -28,8 +29,8 @@ extension BookingStore {
             guard let row = lease.first else { return nil }
             let recent = try row.string("recent").split(separator: " ").compactMap { Int($0) }
             var known = Self.overlap(of: recent, with: fingerprints.prefix(repeats))
-            // A command without any id may be a new one that equals the previous one. Executing a command twice in a row
-            // undoes nothing, so it is stored in case of doubt.
+            // A command without any id may be a new command that equals the previous command. Executing the same
+            // command twice in a row is harmless, so it is stored in case of doubt.
             if isAnonymous, Set(fingerprints.prefix(known)).count == 1 { known = 0 }
             let latest = Array((recent + fingerprints.dropFirst(known)).suffix(Subscription.leaseWindow))
             connection.enqueue("UPDATE leases SET recent = \(latest)::bigint[] WHERE queue = \(first.queue)")
@@ -39,10 +40,11 @@ extension BookingStore {
         return try appended.map(ClaimCursor.init)
     }
 
-    /// The length of the longest end of `stored` with which `redelivered` begins.
+    /// The length of the longest suffix of `stored` that is also a prefix of `redelivered`.
     ///
-    /// A consumer acknowledges in order, so what comes back is the end of what it has stored, followed by what it
-    /// hasn't. Comparing sequences needs no `message_id`, and keeps the last command of A, B, A.
+    /// A consumer acknowledges in order, so the broker redelivers a suffix of the stored messages, followed by the
+    /// messages that were not stored. Comparing sequences needs no `message_id`, and does not mistake the last command
+    /// of A, B, A for a duplicate.
     static func overlap(of stored: [Int], with redelivered: ArraySlice<Int>) -> Int {
         let lengths = (0...min(stored.count, redelivered.count)).reversed()
         return lengths.first { stored.suffix($0) == redelivered.prefix($0) } ?? 0

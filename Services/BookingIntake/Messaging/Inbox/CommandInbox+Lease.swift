@@ -1,9 +1,9 @@
 import CarameloPostgres
 import CarameloRuntime
 
-/// The table `leases`.
+/// Stores the leases of the ordered queues in the table `leases`.
 extension CommandInbox: ConsumerLease {
-    /// In milliseconds. The clock may have been set back.
+    /// The age of a lease `l` in milliseconds. The absolute value is used, because the clock may have been set back.
     private static let age: PostgresStatement = "floor(abs(extract(epoch FROM now() - l.acquired_at)) * 1000)::bigint"
 
     func status(of queue: String) async throws -> LeaseStatus {
@@ -20,7 +20,8 @@ extension CommandInbox: ConsumerLease {
     func acquire(_ queue: String, after status: LeaseStatus) async throws -> Int? {
         let age = Int(status.age / .milliseconds(1))
         return try await store.inTransaction { connection throws(PostgresError) in
-            // A replica that can't append must not take messages: the broker counts each return.
+            // A trial insert checks that this replica can append. Otherwise it must not consume, because the broker
+            // counts each requeue of a message.
             try connection.execute(
                 script: """
                     SAVEPOINT trial;

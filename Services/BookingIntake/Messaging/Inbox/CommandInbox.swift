@@ -3,20 +3,20 @@ import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
 
-/// Keeps the commands about one booking, flight or fare in order. It is the transactional inbox:
+/// The transactional inbox, which keeps the commands about each booking, flight or fare in order:
 ///
-/// 1. One replica at a time consumes each of ``queues``, and appends their messages to the table `inbox`, each with an
-///    ``InboxLabel``.
+/// 1. One replica at a time consumes each of ``queues``, and appends their messages to the table
+///    `inbox`, each with an ``InboxLabel``.
 /// 2. The ``InboxExecutor`` of every replica claims commands, and executes those whose predecessors are done.
-/// 3. ``InboxMonitor`` notices when a wait is over, and finds commands that other replicas have appended.
+/// 3. ``InboxMonitor`` wakes the commands whose wait is over, and finds commands that other replicas have appended.
 ///
-/// A cancellation without a publisher's name comes through the queue of its request, and is appended from there.
+/// A cancellation without a publisher's name arrives in the same queue as booking requests, and is appended from there.
 final class CommandInbox: MessageStore {
     /// The queues that are consumed in order.
     static let queues = [QueueName.changes, QueueName.aftersales]
-    /// Its name in traces and crash points.
+    /// The inbox's name in traces and crash points.
     static let name = "inbox"
-    /// No command is larger, however it is packed.
+    /// An upper bound for the size of a valid command, including any envelope.
     private static let maxBodySize = 5 * Contract.maximumBodySize
 
     let store: BookingStore
@@ -24,10 +24,10 @@ final class CommandInbox: MessageStore {
     let failoverTime: Duration
     let claims: InboxClaims
     let capacity = InboxCapacity()
-    /// Rings when commands have begun to wait.
+    /// Is signalled when commands have begun to wait.
     let waiting = Signal()
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
-    /// Until when this replica counts as moving a backlog from the broker into the inbox.
+    /// The time until which this replica is assumed to be moving a backlog from the broker into the inbox.
     private let backlogEnd = Locked(ContinuousClock.now)
 
     let keys = Set(InboxCommand.types.keys)
@@ -56,20 +56,22 @@ final class CommandInbox: MessageStore {
         let start = ContinuousClock.now
         let isBacklog = batch.first?.term != nil && batch.count >= Subscription.leaseWindow / 2
         if isBacklog { backlogEnd.withLock { $0 = start + .seconds(1) } }
-        // A redelivered command may have crashed the previous consumer. Only the executor counts such crashes.
+        // A redelivered command may have crashed the previous consumer, so it is not parsed here. The executor, which
+        // counts crashes, adds the label.
         let labels = admitted.map { delivery in
             delivery.isRedelivered
                 ? .missing : InboxLabel(InboxCommand(delivery.withoutReply, logins: logins), delivery)
         }
         claims.add(try await store.appendToInbox(admitted, labels: labels))
         lastAppend.withLock { $0 = .now }
-        // The broker needs about as long to deliver the next batch.
+        // The broker needs about as long to deliver the next batch as this batch took to append.
         if isBacklog { backlogEnd.withLock { $0 = .now + min(.now - start, .seconds(1)) } }
         return refusals.map { $0 ?? .stored }
     }
 
-    /// Waits for up to a second while this replica appends a backlog. Any replica can execute commands, but only this
-    /// one can append them, and a command gets its publisher's turn only in the inbox.
+    /// Pauses an executor for up to a second while this replica appends a backlog. Appending has priority: any replica
+    /// can execute commands, but only this replica can append them, and fair queuing applies only to commands that are
+    /// in the inbox.
     func yieldToConsumer() async throws {
         let deadline = ContinuousClock.now + .seconds(1)
         while .now < min(deadline, backlogEnd.withLock { $0 }) { try await Task.sleep(for: .milliseconds(20)) }

@@ -1,22 +1,26 @@
 import CarameloPostgres
 import CarameloRuntime
 
-/// Tells the consumers of a lost broker node from those that may still hold requests. The broker counts both kinds.
+/// Distinguishes the consumers on a lost broker node from the consumers that may still hold requests. The broker's
+/// consumer count includes both kinds.
 ///
-/// Each replica reports its consumers to the table `consumers`. A row stays for as long as the broker's count has room
-/// for it. A consumer that has been silent for the failover time is lost, and the broker has requeued its messages.
+/// Each replica regularly reports its consumers in the table `consumers`. Rows in excess of the broker's count are
+/// deleted. A consumer that has not reported for the failover time is considered lost, because the broker has requeued
+/// its messages by then.
 actor ConsumerRegistry {
     private let store: BookingStore
     private var reported: (ids: [String?], at: ContinuousClock.Instant)?
 
+    /// The interval between two reports.
     private static let reportSeconds = 5
-    /// A consumer may miss one report.
+    /// Whether a row's report is overdue. A consumer may miss one report before it counts as silent.
     private static let isOverdue: PostgresStatement =
         "checked_at < \(ago: .seconds(reportSeconds)) AND (silent_seconds > 0 OR checked_at < \(ago: .seconds(2 * reportSeconds)))"
 
     init(store: BookingStore) { self.store = store }
 
-    /// Reports new consumers at once, and the others every few seconds.
+    /// Reports this replica's consumers if they have changed or a report is due, and then updates the rows of silent
+    /// consumers.
     func runOnce(_ broker: any StoreBroker) async throws {
         let ids = QueueDrain.requestQueues.map(broker.consumerID)
         if let reported, reported.ids == ids, .now - reported.at < .seconds(Self.reportSeconds) { return }
@@ -33,8 +37,9 @@ actor ConsumerRegistry {
         reported = (ids, .now)
     }
 
-    /// The count does not tell which consumers are gone, so the rows with the shortest silence are kept. One low count
-    /// proves nothing: a consumer whose prefetch grows is not counted for a moment.
+    /// Adds to the silence of the overdue rows, and deletes the rows that have exceeded the broker's count three times
+    /// in a row. The count does not show which consumers are gone, so the rows with the shortest silence are kept. A
+    /// single low count proves nothing, because a consumer is briefly not counted while its prefetch is raised.
     private func recordSilence(in queue: String, count: Int) async throws {
         let surplus: PostgresStatement =
             "SELECT id FROM consumers WHERE queue = \(queue) ORDER BY silent_seconds, checked_at DESC OFFSET \(count)"
@@ -47,7 +52,8 @@ actor ConsumerRegistry {
         try await store.run("DELETE FROM consumers WHERE misses > 2")
     }
 
-    /// How many of the consumers that the broker counts may hold messages. That includes any that has never reported.
+    /// An SQL expression for how many of the `count` consumers may hold messages. A consumer that has never reported
+    /// counts as live.
     static func live(in queue: String, count: Int, failoverTime: Duration) -> PostgresStatement {
         let lost: PostgresStatement = "count(*) FILTER (WHERE silent_seconds > \(Int(failoverTime / .seconds(1))))"
         return "(SELECT least(\(count), greatest(\(count), count(*)) - \(lost)) FROM consumers WHERE queue = \(queue))"

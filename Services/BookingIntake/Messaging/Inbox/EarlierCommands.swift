@@ -1,15 +1,15 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Finds the commands that ``CommandOrder`` needs to know.
+/// Looks up the earlier commands in the inbox from which ``CommandOrder`` selects a predecessor.
 extension PostgresConnection {
-    /// Queues the search for the commands that change some subjects.
+    /// Queues a search for the commands below `number` that change any of the subjects.
     func lookUpCommands(about subjects: [Subject], before number: Int) -> QueuedStatement {
         let keys = Set(subjects.map { StoredKey($0.key) }).map(\.text)
         return enqueue("SELECT key, command FROM commands_about(\(keys)::text[], \(number))")
     }
 
-    /// Queues the search for the commands about the passengers of a locked flight. A command that also names an undecided
+    /// Queues a search for the commands about the passengers of a locked flight. A command that also names an undecided
     /// booking may wait indefinitely, and is left out unless it moves or frees seats.
     func lookUpCommands(aboutPassengersOf flight: String, before number: Int) -> QueuedStatement {
         enqueue(
@@ -24,7 +24,7 @@ extension PostgresConnection {
             """)
     }
 
-    /// The commands' numbers, by the keys of their subjects.
+    /// The result of a search: command numbers, by subject key.
     func commands(foundBy lookup: QueuedStatement) throws(PostgresError) -> [String: [Int]] {
         var commands: [String: [Int]] = [:]
         for row in try rows(of: lookup) { commands[try row.string("key"), default: []].append(try row.int("command")) }
@@ -33,8 +33,8 @@ extension PostgresConnection {
 }
 
 extension PostgresStatement {
-    /// The number of the last command about a subject before another command, or null. The range and the order make
-    /// PostgreSQL use the index of subjects, whatever size it expects of the table.
+    /// The number of the last command about a subject that precedes `number`, or null. The range condition and the
+    /// ORDER BY make PostgreSQL use the index of subjects, regardless of its estimate of the table's size.
     static func lastCommand(about subject: PostgresStatement, before number: PostgresStatement) -> PostgresStatement {
         """
         (SELECT e.number FROM inbox e WHERE (e.subject, e.number) < (\(subject), \(number)) AND e.subject >= \(subject)
@@ -42,7 +42,7 @@ extension PostgresStatement {
         """
     }
 
-    /// Whether a row of `inbox i` waits behind a command that is gone.
+    /// Whether a row of `inbox i` waits for a predecessor that has been deleted.
     static let hasDeletedPredecessor: PostgresStatement =
         "i.state = 'predecessor' AND (SELECT number FROM inbox WHERE number = i.behind) IS NULL"
 }

@@ -2,7 +2,8 @@ import CarameloLocking
 import CarameloRuntime
 import ServiceLifecycle
 
-/// The size limit of the inbox. Each queue has its own, so that a flood of changes does not hold up the fares.
+/// Enforces the size limit of the inbox. Each queue has its own limit, so that a flood of booking changes does not
+/// block fare changes.
 final class InboxCapacity: Sendable {
     struct Usage: Sendable {
         var commands = 0
@@ -15,10 +16,12 @@ final class InboxCapacity: Sendable {
         let description = "it is at its size limit"
     }
 
-    /// After this time the messages go back to their queue, well before the watchdog or the broker ends the consumer.
+    /// How long to wait for space before the messages are requeued. This is well below the time after which the
+    /// watchdog or the broker would end the consumer.
     private static let maxWait = Duration.seconds(120)
 
-    /// By queue: what ``InboxMonitor`` has counted last, and what this replica has appended since.
+    /// The usage of each queue: the last count by ``InboxMonitor``, plus the commands that this replica has appended
+    /// since.
     private let usages = Locked<[String: Usage]>([:])
 
     func record(_ counted: [String: Usage]) { usages.withLock { $0 = counted } }

@@ -2,14 +2,16 @@ import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
 
-/// A publisher that has commands to claim, and the lowest number among them.
+/// Marks where the claimable commands of one publisher begin.
 ///
-/// A claim starts at that number. So it never passes the deleted rows that a dump's snapshot keeps in the index.
+/// A claim starts its index scan at `first`. It therefore avoids the deleted rows that remain in the index while a dump
+/// holds a snapshot.
 struct ClaimCursor: Sendable {
     let publisher: String
+    /// The lowest number of a claimable command.
     let first: Int
 
-    /// Extends an INSERT or UPDATE of the inbox, so that it returns the turns of its rows.
+    /// Wraps an INSERT or UPDATE of the inbox, so that it returns a cursor for each publisher of the affected rows.
     static func of(_ change: PostgresStatement, table: PostgresStatement = "inbox") -> PostgresStatement {
         """
         WITH changed AS (\(change) RETURNING \(table).publisher, \(table).number)
@@ -24,14 +26,15 @@ extension ClaimCursor {
     }
 }
 
-/// Hands the commands that are due to this replica's executors, and takes their publishers in turn.
+/// Claims due commands for this replica's executors, with round-robin fair queuing among publishers.
 ///
-/// A claim only saves work: row locks and the column `state` keep a command from being executed twice. So a claim can
-/// end soon, and another replica soon continues for one that has died or is frozen.
+/// A claim only avoids duplicate work: row locks and the column `state` ensure that a command is executed once. Claims
+/// can therefore expire quickly, which lets another replica take over soon from a dead or frozen replica.
 final class InboxClaims: Sendable {
     private struct State {
-        /// The publishers in the order of their turns.
+        /// The publishers with claimable commands, in the order in which they are served.
         var order: [String] = []
+        /// The ``ClaimCursor/first`` of each publisher in ``order``.
         var firstNumbers: [String: Int] = [:]
         /// The commands that this replica's executors are working on.
         var held: Set<Int> = []
@@ -39,21 +42,24 @@ final class InboxClaims: Sendable {
         var interrupted: [Int] = []
     }
 
-    /// The limits of a batch. Its bookings are locked while it is executed.
+    /// The limits of a batch. They bound how long the batch's bookings stay locked.
     private static let batch = (commands: 128, bytes: 2 << 20, publishers: 16)
-    /// After so many starts without an end a command is executed alone, to find the one that ends the process.
+    /// A command that has been started this often without finishing is executed alone, to identify a poison message
+    /// that crashes the process.
     private static let maxStartsInBatch = 2
 
+    /// The expiry time of a claim that is made now.
     static let end: PostgresStatement = "clock_timestamp() + interval '2 seconds'"
-    /// Ends a claim, whose start then does not count.
+    /// The SET list that releases a claim without counting it as a start.
     static let release: PostgresStatement = "starts = greatest(starts - 1, 0), claimed_until = NULL"
-    /// A claim that ends too far in the future was made before the clock was set back.
+    /// Whether a row needs an executor and has no valid claim. A claim that expires too far in the future was made
+    /// before the clock was set back, and is ignored.
     static let isClaimable: PostgresStatement = """
         (state IN ('due', 'done') OR publisher = '')
             AND (claimed_until BETWEEN clock_timestamp() AND \(end)) IS NOT TRUE
         """
 
-    /// Rings when there are commands to claim.
+    /// Is signalled when there are commands to claim.
     let due = Signal()
     private let store: BookingStore
     private let state = Locked(State())
@@ -73,12 +79,13 @@ final class InboxClaims: Sendable {
         due.ring()
     }
 
-    /// Claims a batch for `work`, and counts the start of its commands before that happens.
+    /// Claims a batch and passes it to `work`. Each command's start is counted beforehand, so that a crash is recorded.
     /// - Parameters:
-    ///   - takesSuspects: whether to claim commands that may have crashed a process. Only one executor of a replica
-    ///     does, so that a crash counts against one suspect only.
-    ///   - work: gets the commands in the order of their numbers, and returns the turns that it has caused.
-    /// - Returns: false if it was no publisher's turn.
+    ///   - takesSuspects: whether to claim commands that may have crashed a process. Only one executor in each replica
+    ///     does so, so that a crash counts against only one suspect.
+    ///   - work: receives the commands in the order of their numbers, and returns cursors for the commands that have
+    ///     become claimable.
+    /// - Returns: false if no publisher has claimable commands.
     func withBatch(takesSuspects: Bool, _ work: ([InboxEntry]) async throws -> [ClaimCursor]) async throws -> Bool {
         try await releaseInterrupted()
         let (cursors, held) = state.withLock { state in
@@ -93,7 +100,7 @@ final class InboxClaims: Sendable {
         do {
             let next = entries.isEmpty ? [] : try await work(entries)
             state.withLock { $0.held.subtract(numbers) }
-            // The other executor has passed over any further suspects.
+            // The other executor has skipped any further suspects, so their publishers are queued again.
             let suspects = entries.filter { $0.starts > Self.maxStartsInBatch }
             add(next + suspects.map { ClaimCursor(publisher: $0.publisher, first: $0.number + 1) })
             return true
@@ -114,7 +121,7 @@ final class InboxClaims: Sendable {
         state.withLock { $0.interrupted.removeAll(where: Set(numbers).contains) }
     }
 
-    /// Each publisher gets an equal share of the batch. A publisher with further commands gets another turn.
+    /// Claims an equal share of the batch for each publisher. A publisher with further commands is queued again.
     private func claim(_ cursors: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool)
         async throws
         -> [InboxEntry]

@@ -1,17 +1,17 @@
 import CarameloContract
 import CarameloRuntime
 
-/// What a message in the inbox contains.
+/// The result of parsing a message from the inbox.
 enum InboxCommand: Sendable {
     case valid(any OrderedCommand)
-    /// A command of a later release, with its vetted `reply_to`.
+    /// A command that only a later release knows, with its checked `reply_to`.
     case unknown(Delivery)
     /// The message can't be read, or is invalid.
     case refused(Disposition)
-    /// The message keeps ending the process, and is not read again.
+    /// The message has repeatedly crashed the process, and is not parsed again.
     case poison
 
-    /// By routing key.
+    /// The type of each ordered command, by routing key.
     static let types = Dictionary(uniqueKeysWithValues: orderedCommands.map { ($0.key, $0) })
 
     init(_ delivery: Delivery, logins: Logins?) {
@@ -27,14 +27,14 @@ enum InboxCommand: Sendable {
 
     var valid: (any OrderedCommand)? { if case .valid(let command) = self { command } else { nil } }
 
-    /// The message with its vetted `reply_to`; `nil` if it is refused.
+    /// The message with its checked `reply_to`; `nil` if it is refused.
     var delivery: Delivery? { if case .unknown(let delivery) = self { delivery } else { valid?.delivery } }
 
     var accessSet: AccessSet {
         valid?.accessSet ?? AccessSet(writes: delivery.map(Self.subjects) ?? [], seats: .untouched)
     }
 
-    /// The subject of a command of a later release is the first of these fields that the command has.
+    /// Guesses the subject of a command from a later release: the first of the listed fields that the command contains.
     private static func subjects(ofUnknown delivery: Delivery) -> [Subject] {
         let fields: KeyValuePairs<String, (String) -> Subject> = [
             "request_id": Subject.booking, "group_id": Subject.group, "flight_id": Subject.flight,

@@ -7,22 +7,22 @@ struct InboxEntry: Sendable {
     let number: Int
     let delivery: Delivery
     let storedAt: Timestamp
-    /// The milliseconds since then, by the database's clock.
+    /// The milliseconds since the command was stored, by the database's clock.
     let age: Int
-    /// Whether it has waited for a time, or for a queue to drain.
+    /// Whether the command has already waited for a delay to pass, or for a queue to drain.
     let hasWaited: Bool
-    /// How often its execution has started since the last one that ended, this time included.
+    /// The number of consecutive executions that were started and did not finish, including the current execution.
     let starts: Int
-    /// Set if it has been executed, and its events may not be published.
+    /// Set if the command has been executed. Its events may not have been published yet.
     let result: StoredResult?
     let publisher: String
-    /// The number of the command before it about the same subject, if that was still in the inbox.
+    /// The number of the previous command about the same subject, if that command was still in the inbox.
     let previous: Int?
 
-    /// How often a command's execution may start without an end. Then it becomes a dead letter.
+    /// The maximum of ``starts``. A command that exceeds it becomes a dead letter.
     static let maxStarts = 5
 
-    /// What ``init(_:)`` reads from `inbox i`.
+    /// The select list that ``init(_:)`` reads from `inbox i`.
     static let columns: PostgresStatement = """
         number, queue, properties, body, is_repeat, \(milliseconds: "stored_at") AS stored_ms,
         \(milliseconds: "now() - stored_at") AS age, not_before IS NOT NULL AS has_waited, starts, result, publisher,
@@ -46,13 +46,14 @@ struct InboxEntry: Sendable {
 
 }
 
-/// A claimed command.
+/// An inbox entry that an executor has claimed, together with its parsed command.
 struct ClaimedCommand: Sendable {
     let entry: InboxEntry
     let command: InboxCommand
     let accessSet: AccessSet
 
-    /// Reads the command. The events of a command that has taken effect are published however often that takes.
+    /// Parses the command, unless it is a poison message. A command that has taken effect is never treated as poison,
+    /// because its events must be published however many attempts that takes.
     init(_ entry: InboxEntry, logins: Logins) {
         self.entry = entry
         let hasSucceeded = entry.result?.isFailure == false
@@ -63,8 +64,9 @@ struct ClaimedCommand: Sendable {
 
     var awaitsSchedules: Bool { accessSet.followsSchedules && !entry.hasWaited }
 
-    /// Whether a command for several bookings names another publisher's booking. Such a command is refused out of turn.
-    /// Otherwise it could wait because of its sender's own booking, and delay the other publisher meanwhile.
+    /// Whether a command for several bookings names another publisher's booking. Such a command is refused without
+    /// waiting for its predecessors. Otherwise it could wait because of its sender's own booking, and meanwhile delay
+    /// the other publisher's commands.
     func namesForeignBooking(in state: Reservations) -> Bool {
         let named = accessSet.bookingsNamed
         guard named.count > 1, let publisher = command.valid?.publisher else { return false }

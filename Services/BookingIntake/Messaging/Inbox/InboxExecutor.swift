@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Works off the inbox in batches: claims commands, stores their effects and results, publishes their events, and
+/// Processes the inbox in batches. It claims commands, stores their effects and results, publishes their events, and
 /// deletes them. Any number of batches may be in progress, in one replica or in many.
 struct InboxExecutor: Sendable {
     let inbox: CommandInbox
@@ -18,7 +18,8 @@ struct InboxExecutor: Sendable {
         while !Task.isCancelled, try await executeBatch(broker) { try await inbox.yieldToConsumer() }
     }
 
-    /// Gives the commands that this replica has appended up to 3 s before a shutdown. The rest stays in the inbox.
+    /// Delays a shutdown by up to 3 s, so that the commands which this replica has appended can be executed. Any
+    /// remaining commands stay in the inbox.
     func finish() async {
         let deadline = ContinuousClock.now + .seconds(3)
         while !inbox.claims.isIdle || inbox.isInUse, .now < deadline {
@@ -26,7 +27,8 @@ struct InboxExecutor: Sendable {
         }
     }
 
-    /// - Returns: whether commands may be left.
+    /// Claims and executes one batch.
+    /// - Returns: whether more commands may be due.
     func executeBatch(_ broker: any StoreBroker) async throws -> Bool {
         try await inbox.claims.withBatch(takesSuspects: takesSuspects) { entries in
             var cursors: [ClaimCursor] = []
@@ -41,7 +43,8 @@ struct InboxExecutor: Sendable {
         }
     }
 
-    /// - Returns: the turns of the commands that can go on now.
+    /// Executes the commands, publishes their results, and deletes the finished commands.
+    /// - Returns: cursors for the commands that can continue now.
     private func process(_ batch: [ClaimedCommand], _ broker: any StoreBroker) async throws -> [ClaimCursor] {
         if batch.contains(where: { if case .poison = $0.command { false } else { true } }) {
             CrashPoints.pass(.received)
@@ -69,7 +72,8 @@ struct InboxExecutor: Sendable {
                 } else {
                     report(wait, of: entry, broker)
                 }
-                // The command may be woken before this batch ends, when this replica can't claim it yet.
+                // The command may be woken before this batch ends, while this replica still holds it and cannot claim
+                // it. A cursor ensures that it is claimed afterwards.
                 fallthrough
             case .continues: cursors.append(ClaimCursor(publisher: entry.publisher, first: entry.number))
             case nil: break
@@ -85,7 +89,8 @@ struct InboxExecutor: Sendable {
         return try await cursors + delete(done.map(\.delivery.id), with: changes, awaited: Array(awaited))
     }
 
-    /// Consecutive commands about bookings and groups share a transaction.
+    /// Splits a batch into transactions. Consecutive commands about bookings and groups share a transaction, and every
+    /// other command gets its own.
     private static func transactions(of batch: [ClaimedCommand]) -> [[ClaimedCommand]] {
         var parts: [[ClaimedCommand]] = []
         var isOpen = false
@@ -97,7 +102,7 @@ struct InboxExecutor: Sendable {
         return parts
     }
 
-    /// Executes the commands together, and sets those aside that need a locked row.
+    /// Executes the commands in one transaction, and sets aside the commands that need a locked row.
     private func execute(_ batch: [ClaimedCommand], _ order: inout CommandOrder) async throws -> [Int: Execution] {
         var executions: [Int: Execution] = [:]
         func commit(
@@ -130,11 +135,12 @@ struct InboxExecutor: Sendable {
         return executions
     }
 
-    /// Deletes commands whose events the broker has, and their changes from the outbox. If the commit is lost in a
-    /// crash, the events are published again.
+    /// Deletes the commands whose events the broker has confirmed, and removes their changes from the outbox. The
+    /// commit is asynchronous. If it is lost in a crash, the events are published again.
     ///
-    /// Then it wakes their followers. Another executor may be deleting an `awaited` command while this one makes a
-    /// follower wait for it. Both look for followers after their commit, so at least one of them finds that follower.
+    /// Then wakes the commands that wait for a deleted command, or for an `awaited` command that is already gone. The
+    /// latter closes a race: another executor may delete a command while this executor makes a new command wait for it.
+    /// Both executors check after their commit, so at least one of them wakes the waiting command.
     private func delete(_ numbers: [Int], with changes: [ChangeID], awaited: [Int]) async throws -> [ClaimCursor] {
         try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()

@@ -2,12 +2,12 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// The columns by which commands are ordered and take turns. While a command has no label, it could be about anything,
-/// so no later command is claimed.
+/// The columns of an inbox row that determine ordering and fair queuing: the command's publisher and subjects. A
+/// command without a label could concern any subject, so no later command is claimed until it has been labelled.
 struct InboxLabel: Sendable {
     private var publisher = ""
     private var subject: Subject?
-    /// All subjects as a JSON array, unless ``subject`` is enough.
+    /// All subjects as a JSON array; nil if ``subject`` alone describes the command.
     private var affects: String?
 
     static let missing = InboxLabel()
@@ -17,7 +17,8 @@ struct InboxLabel: Sendable {
             ORDER BY publisher, number LIMIT 1)
         """
 
-    /// The labels as input of a statement, in which ``affects`` is the value of that column.
+    /// The labels as input columns of a statement. The expression ``affects`` converts the JSON array to the column's
+    /// type.
     static func input(_ labels: [InboxLabel]) -> [InputColumn] {
         [
             InputColumn("publisher", "text", .texts(labels.map(\.publisher))),
@@ -47,15 +48,16 @@ extension InboxLabel {
 }
 
 extension BookingStore {
-    /// Labels claimed commands, and ends their claims.
-    /// - Returns: where the commands of each publisher begin.
+    /// Stores the labels of claimed commands, and releases their claims.
+    /// - Returns: a cursor for each publisher of these commands.
     func label(_ batch: [ClaimedCommand]) async throws -> [ClaimCursor] {
         do {
             return try await store(batch.map { InboxLabel($0.command, $0.entry.delivery) }, of: batch)
         } catch is PostgresError where batch.count > 1 {
             return try await label([batch[0]]) + label(Array(batch.dropFirst()))
         } catch is PostgresError {
-            // The database refuses the subject, for example in its encoding. Then it will refuse the command, too.
+            // The database refuses the subject, for example because of its encoding, and will also refuse the command.
+            // The command is therefore labelled without a subject.
             return try await store([InboxLabel(.poison, batch[0].entry.delivery)], of: batch)
         }
     }

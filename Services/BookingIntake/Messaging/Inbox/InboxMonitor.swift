@@ -3,20 +3,21 @@ import CarameloPostgres
 import CarameloRuntime
 import Metrics
 
-/// Makes waiting commands due again, and finds the commands that other replicas have appended or left behind. Every
-/// replica runs one.
+/// Polls the inbox to wake waiting commands, and to find the commands that other replicas have appended or abandoned.
+/// Every replica runs one monitor.
 actor InboxMonitor {
     private let inbox: CommandInbox
     private let drain: QueueDrain
-    /// Rounds begin at this number, to skip the deleted rows that a dump's snapshot keeps. A command below it, as after
-    /// a restore, only waits for the next full round.
+    /// The number at which ordinary scans begin, to avoid the deleted rows that remain while a dump holds a snapshot. A
+    /// command with a lower number, as after a restore, is found by the next full scan.
     private var floor = 0
-    /// The last number that was given out at the previous full round. Earlier appends have been committed since.
+    /// The last inbox number that had been issued at the previous full scan. All appends with lower numbers have
+    /// committed since.
     private var lastNumber = 0
     private var nextFullScan = ContinuousClock.now
     private var oldestDue: (number: String, since: ContinuousClock.Instant)?
 
-    /// The times between two rounds. Most waits are short, so a command that has just begun to wait is checked often.
+    /// The polling intervals. Most waits are short, so a command that has just begun to wait is checked frequently.
     private static let intervals = (newWait: Duration.milliseconds(20), backlog: Duration.milliseconds(100))
     static let longInterval = Duration.milliseconds(500)
     private static let fullInterval = Duration.seconds(10)
@@ -28,7 +29,8 @@ actor InboxMonitor {
         drain = QueueDrain(store: inbox.store, failoverTime: inbox.failoverTime)
     }
 
-    /// - Returns: the time until the next round.
+    /// Scans the inbox once.
+    /// - Returns: the delay until the next scan.
     @discardableResult
     func runOnce(_ broker: any StoreBroker) async throws -> Duration {
         let isFullScan = .now >= nextFullScan
@@ -45,14 +47,15 @@ actor InboxMonitor {
         // `hasWaiting` ignores commands that wait for a predecessor, so a full scan checks those too.
         let checksAllCommands = isFullScan && status.commands > 0
         if status.hasWaiting || checksAllCommands { inbox.claims.add(try await wake()) }
-        // A round reads all commands. With very many, it must leave most of the time to others.
+        // A scan reads all commands. The pause grows with the inbox, so that scans take only a small share of the
+        // database's time.
         let pause = .microseconds(20) * status.commands + (.now - wakeStart) * 4
         try await Task.sleep(for: min(pause, .seconds(2)))
         if status.hasNewWaiting { return Self.intervals.newWait }
         return status.cursors.isEmpty ? Self.longInterval : Self.intervals.backlog
     }
 
-    /// Set while the oldest command that waits for no booking is not executed.
+    /// A description for the health check if the oldest due command has not been executed for too long; otherwise nil.
     var stall: String? {
         guard let oldestDue, .now - oldestDue.since >= .seconds(ServiceHealth.stallSeconds) else { return nil }
         return "command \(oldestDue.number) of the inbox is not executed"
@@ -78,14 +81,14 @@ actor InboxMonitor {
         return status
     }
 
-    /// Makes the commands due whose wait is over. The values of `state` are those of ``WaitReason``.
+    /// Wakes the commands whose wait is over. ``WaitReason`` defines the values of `state`.
     private func wake() async throws -> [ClaimCursor] {
         let waits: PostgresStatement = "number >= \(floor) AND state NOT IN ('due', 'done')"
         let id: PostgresStatement = "split_part(coalesce(i.awaits, i.subject), ' ', 2)"
         // Scalar subqueries, because PostgreSQL may answer EXISTS by hashing the whole table.
         let status: PostgresStatement = "(SELECT status FROM bookings WHERE request_id = \(id))"
-        // Once their queue has drained, the schedules that precede a command are in the inbox. `behind` then
-        // marks their end, so that later schedules don't delay it.
+        // Once the queue of `flight.schedule` has drained, all schedules that precede a command are in the inbox.
+        // `behind` is then set to the last inbox number, so that later schedules do not delay the command.
         let markSchedules: PostgresStatement = """
             UPDATE inbox SET behind = (SELECT last_value FROM inbox_number_seq) WHERE number = ANY(ARRAY(
                 SELECT number FROM inbox WHERE \(waits) AND state = 'schedules' AND behind IS NULL
@@ -113,18 +116,19 @@ actor InboxMonitor {
 }
 
 extension PostgresConnection {
-    /// Makes the commands due that wait behind any of these commands, if that command has been deleted.
+    /// Wakes the commands whose predecessor is among `numbers` and has been deleted.
     ///
-    /// Only the index of followers provides this order without a sort. If no command was waiting at the last ANALYZE,
-    /// PostgreSQL would otherwise read the whole index of waiting commands.
+    /// The ORDER BY, with sorting disabled, forces the use of the index `inbox_followers`. If no command was waiting at
+    /// the last ANALYZE, PostgreSQL would otherwise read the whole index of waiting commands.
     func wakeFollowers(of numbers: [Int]) throws(PostgresError) -> [ClaimCursor] {
-        // The cost penalty for the sort of the turns would trigger JIT compilation, which is enabled behind a pooler.
+        // Disabling sorts adds a cost penalty to the final sort of the cursors. That penalty would trigger JIT
+        // compilation, which is enabled behind a pooler.
         enqueue("SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true)")
         return try wake(where: "behind = ANY(\(numbers)::bigint[]) AND \(.hasDeletedPredecessor) ORDER BY behind")
     }
 
-    /// Makes waiting commands due. It skips those that another replica is waking.
-    /// - Parameter condition: about `inbox i`; may end with ORDER BY.
+    /// Sets the state of waiting commands to `due`, and skips the rows that another replica has locked.
+    /// - Parameter condition: a condition on `inbox i`, optionally followed by ORDER BY.
     fileprivate func wake(where condition: PostgresStatement) throws(PostgresError) -> [ClaimCursor] {
         commitAsynchronously()
         avoidBitmapScans()

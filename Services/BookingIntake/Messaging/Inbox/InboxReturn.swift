@@ -1,17 +1,20 @@
 import CarameloPostgres
 import CarameloRuntime
 
-/// `--return-commands`: empties the inbox into the queues, for a release that does not know the table.
+/// Implements `--return-commands`, which moves the commands in the inbox back to their queues before a rollback to a
+/// release that has no inbox.
 struct InboxReturn: Sendable {
     let inbox: CommandInbox
 
-    /// Publishes each command to its queue in order, or its events if it has been executed.
+    /// Publishes the commands to their queues in order. For a command that has been executed, its events are published
+    /// instead.
     /// - Returns: the number of commands.
     func run(_ broker: any StoreBroker) async throws -> Int {
         let store = inbox.store
         var count = 0
         var last = 0
-        // If a replica of this version still runs, it appends what is returned. That must not be returned again.
+        // A replica of this version that is still running appends the returned commands again. The upper bound keeps
+        // them from being returned a second time.
         let highest = try await store.run("SELECT coalesce(max(number), 0) AS number FROM inbox")[0].int("number")
         while true {
             let rows = try await store.run(

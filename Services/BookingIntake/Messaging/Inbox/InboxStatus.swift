@@ -1,29 +1,32 @@
 import CarameloContract
 import CarameloPostgres
 
-/// What is in the inbox.
+/// A summary of the commands in the inbox, for ``InboxMonitor`` and the health check.
 struct InboxStatus: Sendable {
     var commands = 0
     var oldestSeconds = 0
     /// The lowest number of a command.
     var lowest = Int.max
     var cursors: [ClaimCursor] = []
-    /// By queue.
+    /// The space that each queue's commands use.
     var usages: [String: InboxCapacity.Usage] = [:]
     /// Whether a command waits for something other than a predecessor.
     var hasWaiting = false
     /// Whether such a command was stored within the last two seconds.
     var hasNewWaiting = false
-    /// Whether a command waits for nothing but the drain of the requests' queues.
+    /// Whether a command waits only for the request queues to drain.
     var awaitsRequests = false
+    /// Whether a command waits for the queue of `flight.schedule` to drain.
     var awaitsSchedules = false
 }
 
 extension BookingStore {
-    /// - Parameter floor: no command has a lower number.
+    /// Summarizes the inbox.
+    /// - Parameter floor: the lowest command number to read.
     func inboxStatus(from floor: Int = 0) async throws -> InboxStatus {
         let waits: PostgresStatement = "state NOT IN ('due', 'done', 'predecessor')"
-        // A cancellation may wait for a request that is behind it in the same queue. That queue must stay open.
+        // A waiting cancellation from a request queue does not count, because its request may be behind it in the same
+        // queue. That queue must therefore not be blocked.
         let countsTowardLimit: PostgresStatement =
             "queue = ANY(\(CommandInbox.queues)::text[]) OR state IN ('due', 'done')"
         let statement: PostgresStatement = """
@@ -57,7 +60,8 @@ extension BookingStore {
         return status
     }
 
-    /// The command that has waited longest for its execution, and not for a booking; `nil` if there is none.
+    /// The command that has waited longest for its execution; `nil` if there is none. Commands that wait for a booking
+    /// or a predecessor are ignored.
     func oldestDueCommand() async throws -> ServiceHealth.Waiting? {
         try await run(
             """
@@ -73,8 +77,8 @@ extension BookingStore {
 }
 
 extension PostgresConnection {
-    /// Applies to the current transaction. The statistics of the inbox are always outdated, so PostgreSQL expects few
-    /// rows and prefers a bitmap scan. That would sort a whole backlog for each claim. It would also visit the deleted
-    /// rows until the next vacuum, whereas an index scan marks their entries.
+    /// Disables bitmap scans for the current transaction. The planner statistics of the inbox are always outdated, so
+    /// PostgreSQL expects few rows and prefers a bitmap scan. That would sort a whole backlog for each claim. It would
+    /// also visit deleted rows until the next vacuum, whereas an index scan marks their index entries as dead.
     func avoidBitmapScans() { enqueue("SELECT set_config('enable_bitmapscan', 'off', true)") }
 }

@@ -3,17 +3,19 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Executes commands of the inbox in one transaction, and stores what has become of each.
+/// Executes commands of the inbox in one transaction, and stores the resulting state of each command.
 struct InboxTransaction: Sendable {
-    /// Commands about bookings and groups, or one other command.
+    /// Either any number of commands about bookings and groups, or a single other command.
     let batch: [ClaimedCommand]
     let limits: WaitLimits
     let store: BookingStore
-    /// Set if the commands have just failed or met a lock. Then nothing is executed, and this decides their fate.
+    /// Set if the commands have just failed or hit a lock timeout. The commands are then not executed, and this
+    /// function provides their results.
     var fallback: (@Sendable (InboxEntry) -> Execution)?
 
-    /// - Returns: the executions by number, except for commands that another executor has taken over; and the order as
-    ///   it stands after the commit.
+    /// Runs the transaction's statements.
+    /// - Returns: the executions by command number, without the commands that another executor has taken over, and the
+    ///   order that applies once the transaction has committed.
     func run(
         after order: CommandOrder, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> (executions: [Int: Execution], order: CommandOrder) {
@@ -38,13 +40,15 @@ struct InboxTransaction: Sendable {
             for claimed in round {
                 let number = claimed.entry.number
                 let dependencies = candidates[number]?.accessSet.dependencies(in: work.state) ?? []
-                // Whether a flight is full depends on the commands before, so its passengers are looked up on demand.
+                // Whether a flight is full depends on the preceding commands, so the commands about its passengers are
+                // looked up on demand.
                 for case .passengers(let flight) in dependencies
                 where searchedFlights.insert(StoredKey(flight)).inserted {
                     let lookup = connection.lookUpCommands(aboutPassengersOf: flight, before: last)
                     order.commands.merge(try connection.commands(foundBy: lookup), uniquingKeysWith: +)
                 }
-                // The wait for schedules comes first, so that the waits of a backlog overlap and don't add up.
+                // The wait for schedules is checked first, so that the commands of a backlog wait concurrently instead
+                // of one after another.
                 if claimed.awaitsSchedules {
                     executions[number] = .waits(.schedules)
                 } else if !claimed.namesForeignBooking(in: work.state),
@@ -68,9 +72,9 @@ struct InboxTransaction: Sendable {
         return (executions, order)
     }
 
-    /// The commands whose footprints are locked, by number. A command that is known to wait is left out, because it
-    /// must not wait for the locks of its predecessor's executor. The bookings of a command that names several are
-    /// always read, to check their owner.
+    /// The commands whose access sets are locked, by number. A command that is known to wait is omitted, so that it
+    /// does not block on the locks of its predecessor's executor. However, a command that names several bookings is
+    /// always included, because their owners must be checked.
     private func candidates(after finished: Set<Int>) -> [Int: ClaimedCommand] {
         var candidates: [Int: ClaimedCommand] = [:]
         for claimed in batch where fallback == nil && !claimed.awaitsSchedules {
@@ -81,8 +85,8 @@ struct InboxTransaction: Sendable {
         return candidates
     }
 
-    /// The result names the commands that are still due. It also has the time up to which all requests are handled,
-    /// which must be read before the bookings.
+    /// Queues the statement that locks the batch's inbox rows. Its result lists the commands that are still due. It
+    /// also contains the time up to which the request queues have drained, which must be read before the bookings.
     private func lockOwnRows(on connection: isolated PostgresConnection) -> QueuedStatement {
         if batch.first?.accessSet.isBatched == false {
             // With a very large flight, the work between two statements takes longer than the pool allows.
@@ -110,14 +114,14 @@ struct InboxTransaction: Sendable {
         }
     }
 
-    /// Commands that are done stay claimed while their events are published.
+    /// Stores the new state of each command. A finished command stays claimed while its events are published.
     private func store(_ executions: [Int: Execution], on connection: isolated PostgresConnection) {
         var results: [(number: Int, json: String)] = []
         for entry in batch.map(\.entry) {
             switch executions[entry.number] {
             case .done(let result): results.append((entry.number, StoredResult(result).json))
             case .waits(let wait): connection.enqueue(Self.release(entry, setting: wait.assignments(for: entry)))
-            // The command has made progress, so health counts its wait from now.
+            // The command has made progress, so the health check counts its wait from now.
             case .continues: connection.enqueue(Self.release(entry, setting: "not_before = now()"))
             case nil: break
             }

@@ -2,16 +2,17 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Proves that all messages which were published to a queue before some time are handled. Only then is a booking
-/// `not_found`: no clock can tell whether its request still waits in a backlog, or in a frozen replica.
+/// Establishes that all messages which were published to a queue before a certain time have been handled. Only then can
+/// a booking be reported as `not_found`. A timeout would not suffice, because the request may still be in a backlog or
+/// in a frozen replica.
 ///
-/// 1. A replica finds no message ready in the queue. It stores the time and the number of live consumers.
-/// 2. Each replica that has been consuming since before that time handles what it holds, and confirms.
-/// 3. When as many have confirmed as there were consumers, the queue is drained up to that time.
+/// 1. A replica finds no ready message in the queue, and stores the time and the number of live consumers.
+/// 2. Each replica that was already consuming at that time handles the messages that it holds, and then confirms.
+/// 3. When the number of confirmations reaches the number of consumers, the queue has drained up to that time.
 ///
-/// A replica that has died or is frozen does not confirm. Then the check begins again.
+/// A dead or frozen replica does not confirm. The check then times out and begins again.
 struct QueueDrain: Sendable {
-    /// The queues through which a booking can come.
+    /// The queues whose messages can create a booking.
     static let requestQueues = [QueueName.requests, QueueName.groups, QueueName.records]
 
     let store: BookingStore
@@ -21,7 +22,7 @@ struct QueueDrain: Sendable {
     /// The time that all replicas have to confirm a check.
     private static let timeout: PostgresStatement = "interval '3 seconds'"
 
-    /// Does this replica's part in the checks of some queues.
+    /// Opens or confirms a check for each queue.
     func check(_ queues: [String], _ broker: any StoreBroker) async throws {
         for queue in queues {
             guard let emptyAt = try await openCheck(of: queue, broker), let consuming = await broker.flush(queue) else {
@@ -31,7 +32,9 @@ struct QueueDrain: Sendable {
         }
     }
 
-    /// The time of the check that is open, or that this call has opened.
+    /// Opens a check if none is in progress and the queue is empty.
+    /// - Returns: the time at which the current check found the queue empty; nil if this call neither found nor opened
+    ///   a check.
     private func openCheck(of queue: String, _ broker: any StoreBroker) async throws -> Timestamp? {
         let isOpen: PostgresStatement = "d.empty_at BETWEEN now() - \(Self.timeout) AND now()"
         let row = try await store.run(
@@ -73,7 +76,7 @@ struct QueueDrain: Sendable {
 }
 
 extension PostgresStatement {
-    /// The time up to which all of these queues are drained; null if one has never been.
+    /// The time up to which all of these queues are drained; null if any of them has never drained.
     static func drainedAt(_ queues: [String]) -> PostgresStatement {
         // A time in the future means that the clock was set back.
         """

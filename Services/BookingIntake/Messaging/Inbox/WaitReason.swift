@@ -2,25 +2,26 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What a command waits for. ``InboxMonitor`` makes the command due again.
+/// The reason why a command waits in the inbox. ``InboxMonitor`` wakes the command when the wait is over.
 enum WaitReason: Sendable {
-    /// The request of a booking or group. It is not found once all requests up to a time are handled; ``WaitLimits``
-    /// sets that time.
+    /// The booking or group is not stored yet. The command fails with `not_found` once the request queues have drained
+    /// up to `until`, which ``WaitLimits`` sets.
     case request(Subject, until: Timestamp? = nil)
-    /// The outcome of a pending booking.
+    /// The booking is pending, and must be confirmed or rejected first.
     case outcome(Subject)
-    /// An earlier command that must take effect first.
+    /// The earlier command with this number must take effect first.
     case predecessor(Int)
-    /// See ``AccessSet/followsSchedules``.
+    /// Earlier `flight.schedule` commands may still be queued; see ``AccessSet/followsSchedules``.
     case schedules
-    /// The next attempt, after an error or a refusal.
+    /// The command is retried after an error or a refusal.
     case retry(milliseconds: Int, error: String, isRefusal: Bool)
-    /// A replica that knows the command.
+    /// Only a replica of a later release can execute the command.
     case newerReplica
-    /// A locked row. The command is tried again soon, which is not an attempt.
+    /// The command needs a locked row. It is tried again soon, without counting an attempt.
     case lock
 
-    /// The SET list for the command's row. The previous release must know each value of `state`.
+    /// The SET list for the command's row. Only values of `state` that the previous release knows may be used, because
+    /// both releases run during an update.
     func assignments(for entry: InboxEntry) -> PostgresStatement {
         func retry(in delay: Int) -> PostgresStatement {
             "state = 'retry', not_before = now() + \(delay)::int * interval '1 millisecond'"

@@ -14,10 +14,11 @@ struct RefusedKey: Sendable {
 extension BookingStore {
     /// The delay after an attempt doubles from 2 s to 5 minutes.
     private static let retryDelay: PostgresStatement = "least(2 << least(failures, 8), 300) * interval '1 second'"
-    /// As long as a publisher's own queue keeps its outcomes.
+    /// Matches the time for which a publisher's own queue keeps its outcomes.
     private static let refusalRetention = Duration.seconds(7 * 86_400)
 
-    /// Leaves out duplicates, and the data of persons who were erased while their events were on the way.
+    /// Stores refused events, except for duplicates. If a booking was erased while its event was in transit, the
+    /// personal data is removed from the event.
     func addRefusedEvents(_ events: [RefusedEvent]) async throws {
         if events.isEmpty { return }
         let numbers = events.map(\.bookingNumberIfPersonal)
@@ -48,7 +49,7 @@ extension BookingStore {
         }
     }
 
-    /// A key whose next attempt is due. The attempt counts as failed until an event is accepted.
+    /// Claims a key whose next attempt is due. The attempt counts as failed until an event is accepted.
     func claimRefusedKey() async throws -> RefusedKey? {
         let rows = try await run(
             """
@@ -64,7 +65,7 @@ extension BookingStore {
         }
     }
 
-    /// The events whose last attempt is the longest ago. They move to the end of that order.
+    /// Returns the least recently attempted events of a key, and marks them as attempted now.
     func refusedEvents(of key: RefusedKey, limit: Int) async throws -> [RefusedEvent] {
         let rows = try await run(
             """
@@ -89,7 +90,8 @@ extension BookingStore {
         try await run("UPDATE refused_keys SET failures = 0, attempted_at = now() WHERE \(key.condition)")
     }
 
-    /// - Returns: whether the key had no events, and is deleted.
+    /// Deletes the key if it has no events.
+    /// - Returns: whether the key was deleted.
     func deleteIfUnused(_ key: RefusedKey) async throws -> Bool {
         try await inTransaction { connection throws(PostgresError) in
             try connection.run("SELECT 1 FROM refused_keys WHERE \(key.condition) FOR UPDATE")
@@ -102,7 +104,7 @@ extension BookingStore {
         }
     }
 
-    /// Gives up the events that have been refused for a week.
+    /// Deletes the events that have been refused for a week, and logs an error.
     func deleteExpiredRefusals() async throws {
         while true {
             let rows = try await run(

@@ -5,8 +5,8 @@ import Logging
 
 /// Stores the events that a listener's queue has refused, and publishes them again when the queue has room.
 ///
-/// Each attempt also reaches the other listeners, who have the event already. So an attempt begins with a single event,
-/// a different one each time, and continues only while the broker accepts the events.
+/// Each attempt also sends a duplicate to all other listeners. An attempt therefore begins with a single event, which
+/// differs each time, and continues only while the broker accepts the events.
 struct RefusedEvents: Sendable {
     /// Publishes events once, and returns for each whether the broker has accepted it.
     typealias Offer = @Sendable ([Publication]) async throws -> [Bool]
@@ -15,7 +15,7 @@ struct RefusedEvents: Sendable {
 
     private static let maxBatchSize = 256
 
-    /// `event.refused`.
+    /// Handles `event.refused` by storing the events.
     func handle(_ batch: [Received<RefusedEvent>]) async throws -> [Disposition] {
         let readable = batch.map { $0.message.publication == nil ? nil : $0.message }
         try await store.addRefusedEvents(readable.compactMap(\.self))

@@ -2,10 +2,11 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-// The outbox of `booking.changed` is the column `booking_changes.event`. It has the whole event, because a later change
-// overwrites the booking. After the publisher confirm the column is cleared; the row stays, for the history.
+// The outbox of `booking.changed` is the column `booking_changes.event`. It stores the whole event, because a later
+// change overwrites the booking's values. The column is cleared after the publisher confirm, and the row remains for
+// the history.
 
-/// Identifies a change.
+/// The primary key of a row of `booking_changes`: the booking number and the change number.
 struct ChangeID: Codable, Sendable {
     let booking: Int
     let change: Int
@@ -16,11 +17,11 @@ struct ChangeID: Codable, Sendable {
     }
 }
 
-/// A change of a locked booking that has no number yet.
+/// A change of a locked booking that has not been given a change number yet.
 struct NewChange {
     /// The booking after the change.
     let booking: StoredBooking
-    /// The replaced values. An empty text stands for no value.
+    /// The previous values of the changed fields. An empty string means that the field had no value.
     let before: PassengerDetails
     let author: String
 
@@ -30,8 +31,8 @@ struct NewChange {
 extension PostgresConnection {
     /// Queues the lookup of the number that each booking's next change gets.
     ///
-    /// Each epoch skips the numbers that lost changes may have had. That takes a count of the booking's changes, but
-    /// only for its first change in the epoch.
+    /// Each epoch skips the numbers that lost changes may have had. This requires counting the booking's changes, but
+    /// only for the booking's first change in an epoch.
     func nextChangeNumbers(of bookings: [Int]) -> QueuedStatement {
         let changes: PostgresStatement = "booking_changes WHERE booking_number = n.number AND change > 0"
         return enqueue(
@@ -81,7 +82,7 @@ extension PostgresConnection {
         return events
     }
 
-    /// Deletes changes whose events the broker has.
+    /// Removes changes from the outbox after the broker has confirmed their events.
     func deleteFromOutbox(changes: [ChangeID]) {
         if changes.isEmpty { return }
         enqueue(
@@ -94,7 +95,7 @@ extension PostgresConnection {
 }
 
 extension BookingStore {
-    /// The messages for changes.
+    /// The messages that publish the changes: the public events, the copies for publishers, and any urgent copies.
     func messages(for events: [BookingChanged], causedBy cause: Delivery?) -> [OutgoingMessage] {
         events.flatMap { event in
             let isUrgent = event.reason.isCausedByAirline
@@ -115,7 +116,7 @@ extension BookingStore {
                 """)
     }
 
-    /// Those of the changes that are still in the outbox.
+    /// The events of the given changes that are still in the outbox.
     func changesInOutbox(_ ids: [ChangeID]) async throws -> [BookingChanged] {
         try await changes(
             selectedBy: """

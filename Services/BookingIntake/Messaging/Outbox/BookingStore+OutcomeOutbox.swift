@@ -1,11 +1,11 @@
 import CarameloPostgres
 import Logging
 
-// The outbox of confirmations is the table `announcements`. A row has the numbers of a batch of bookings that await a
-// publisher confirm. The events themselves are not stored, because they can be made again from the bookings.
+// The outbox of confirmations is the table `announcements`. Each row lists the numbers of a batch of bookings whose
+// events await a publisher confirm. The events are not stored, because they can be reproduced from the bookings.
 
 extension BookingStore {
-    /// Deletes the batches of which the broker has all events. The commit is asynchronous: after a crash some
+    /// Deletes the batches whose events have all been confirmed. The commit is asynchronous: after a crash some
     /// outcomes are published again, which is harmless.
     /// - Parameter numbers: the bookings whose events the broker has confirmed.
     func deleteFromOutbox(outcomes numbers: [Int]) async {

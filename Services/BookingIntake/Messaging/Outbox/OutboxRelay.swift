@@ -3,10 +3,10 @@ import CarameloPostgres
 import CarameloRuntime
 import Logging
 
-/// The relay of the transactional outbox.
+/// The relay of the transactional outbox, which publishes the events that a handler has stored but not published.
 ///
-/// A process may die after it has stored a confirmation or a change, and before the broker has the event. Usually the
-/// broker then redelivers the command, but that may be lost with its queue. So:
+/// A process may die after it has stored a confirmation or a change, and before the broker has confirmed the event. The
+/// broker usually redelivers the command, but the command may be lost together with its queue. Therefore:
 /// 1. The transaction also writes an outbox entry.
 /// 2. The handler publishes the event, and deletes the entry after the publisher confirm.
 /// 3. This relay publishes the entries that remain. Listeners may get a duplicate, with the same id and bytes.
@@ -18,7 +18,7 @@ struct OutboxRelay: Sendable {
     let minAge: Duration
     let logger: Logger
 
-    /// Publishes the overdue entries once. ``Sweeper`` calls it in each of its rounds.
+    /// Publishes the overdue entries once. ``Sweeper`` calls this on each run.
     func runOnce(_ broker: any BackgroundBroker) async throws {
         try await publishChanges(broker)
         try await publishOutcomes(broker)

@@ -1,10 +1,11 @@
 import CarameloContract
 import CarameloPostgres
 
-/// What stats needs to reconcile its statistics with the database.
+/// The queries with which stats reconciles its statistics with the database.
 extension BookingStore {
-    /// Takes the next checkpoint's number if the latest checkpoint is older than `interval`. Only one replica gets it.
-    /// - Returns: the number and the database's time, or `nil`.
+    /// Allocates the next checkpoint number if the latest checkpoint is older than `interval`. Only one replica
+    /// succeeds.
+    /// - Returns: the number and the database's time; `nil` if no checkpoint is due.
     func nextCheckpoint(after interval: Duration) async throws -> (number: Int, madeAt: Timestamp)? {
         let seconds = PostgresBinding(.int(Int(interval.components.seconds)))
         // A latest checkpoint in the future means that the clock was set back.
@@ -18,8 +19,8 @@ extension BookingStore {
         return try rows.first.map { row in (try row.int("number"), try row.time("made_ms")) }
     }
 
-    /// The counts and checksums of a chunk of booking numbers. A record changes its chunk at the time of its import,
-    /// not of its confirmation.
+    /// The counts and checksums of a chunk of booking numbers. For a record, the time of the import counts as the
+    /// chunk's last change, instead of the original confirmation time.
     func checksums(ofChunk chunk: Int) async throws -> SettledChunk {
         let inChunk: PostgresStatement = """
             number >= \(chunk * SettledChunk.size) AND number < \((chunk + 1) * SettledChunk.size)
@@ -64,7 +65,7 @@ extension BookingStore {
         return (ages, try rows.map { try $0.time("first_ms") }.min())
     }
 
-    /// The settled bookings in a range of numbers, for a rebuild.
+    /// The latest outcome of each decided booking in a range of numbers, for a rebuild.
     func decidedBookings(_ numbers: Range<Int>) async throws -> [BookingOutcome] {
         try await bookings(
             where: """

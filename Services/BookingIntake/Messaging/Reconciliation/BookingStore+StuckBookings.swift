@@ -1,12 +1,14 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Finds pending bookings. An index on the status would slow down every booking, so these scan ranges of numbers.
+/// Finds pending bookings. An index on the status would slow down every booking, so these queries scan ranges of
+/// numbers.
 extension BookingStore {
-    /// The most booking numbers that one statement scans.
+    /// The maximum range of booking numbers that one statement scans.
     private static let scanSize = 100_000
 
-    /// The number of the oldest pending booking. Without one, a number below those that are being stored now.
+    /// A lower bound for the numbers of all pending bookings: the number of the oldest pending booking, if the scan
+    /// finds it. The scan stops 10,000 numbers before the last booking, where transactions may still be inserting rows.
     ///
     /// The result is stored, so that the scan does not begin at the first booking after a restart.
     func lowestPending(from number: Int) async throws -> Int {
@@ -32,8 +34,8 @@ extension BookingStore {
         return lowest
     }
 
-    /// The oldest pending booking, and how many there are if one statement can count them.
-    /// - Returns: `nil` if `timeLimit` is over before the scan has found one or reached the last booking.
+    /// The oldest pending booking, and the number of pending bookings if a single statement can count them.
+    /// - Returns: `nil` if `timeLimit` passes before the scan finds a pending booking or reaches the last booking.
     func pendingBookings(within timeLimit: Duration) async throws -> ServiceHealth.Waiting? {
         let deadline = ContinuousClock.now + timeLimit
         let last = try await lastBooking()

@@ -1,20 +1,21 @@
 import CarameloContract
 import CarameloRuntime
 
-/// Publishes counts and checksums of the settled bookings every few seconds. With them stats reconciles its statistics
-/// with the database, and notices if it has missed an event.
+/// Publishes counts and checksums of the decided bookings every few seconds. stats uses them to reconcile its
+/// statistics with the database, and to detect missed events.
 struct CheckpointPublisher: Sendable {
     let store: BookingStore
     /// The time between checkpoints, across all replicas.
     let interval: Duration
 
-    /// The most gaps in a checkpoint. Events of the bookings in older ones have long arrived.
+    /// The maximum number of gaps in a checkpoint. Older gaps are omitted, because the events of their bookings arrived
+    /// long ago.
     private static let maxGaps = 8
 
     /// Publishes a checkpoint if one is due.
     func runOnce(_ broker: any BackgroundBroker) async throws {
-        // Skip it while stats is unavailable or behind. If only candy-accounting is, stats still checks its own
-        // statistics, and later ignores candy-accounting's outdated checkpoints.
+        // The checkpoint is skipped while stats is unavailable or behind. If only candy-accounting is behind, stats
+        // still checks its own statistics, and later ignores candy-accounting's outdated checkpoints.
         guard let (number, madeAt) = try await store.nextCheckpoint(after: interval),
             await broker.isIdle(QueueName.checkpoints), await broker.hasRoom(in: QueueName.settled, limit: 1_000)
         else { return }
@@ -26,7 +27,8 @@ struct CheckpointPublisher: Sendable {
             chunks.append(try await store.checksums(ofChunk: other))
         }
         let loss = try await store.incidents().loss
-        // Read the backlog after the database. If it is empty now, all that was settled then has been counted.
+        // The backlog must be read after the database. An empty backlog then implies that all bookings in the checksums
+        // have been counted.
         let waiting = max(
             await broker.waiting(in: QueueName.figures) ?? .max,
             await broker.waiting(in: QueueName.candies) ?? .max)
@@ -40,7 +42,7 @@ struct CheckpointPublisher: Sendable {
         ])
     }
 
-    /// The chunks below `newest` take turns, except for those that lie wholly in a gap.
+    /// Selects a chunk below `newest` in round-robin order, skipping the chunks that lie entirely within a gap.
     static func chunk(forCheckpoint number: Int, below newest: Int, _ gaps: [NumberGap]) -> Int? {
         let size = SettledChunk.size
         let empty: [Range<Int>] = gaps.compactMap { gap in

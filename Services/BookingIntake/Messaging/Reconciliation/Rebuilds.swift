@@ -2,27 +2,28 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// `figures.replay`: backfills stats, so that it can rebuild its statistics.
+/// Handles `figures.replay`, which publishes the decided bookings again so that stats can rebuild its statistics.
 ///
-/// Each step publishes some parts of the settled bookings, and a request for the rest to its own queue. A step is
-/// acknowledged once the broker has confirmed the next, so the rebuild continues whichever process dies.
+/// Each step publishes some *parts*, which are fixed ranges of booking numbers, and sends a request for the remaining
+/// parts to its own queue. A step is acknowledged only after the broker has confirmed that request, so the rebuild
+/// survives the failure of any process.
 final class Rebuilds: Sendable {
     private let store: BookingStore
     private let broker = Locked<(any BackgroundBroker)?>(nil)
 
-    /// The parts in one step. Reading their 1,024 bookings takes a few milliseconds.
+    /// Reading the 1,024 bookings of one step takes a few milliseconds.
     private static let partsPerStep = 32
-    /// The most messages that may wait for stats or candy-accounting. It keeps a rebuild from filling the broker.
+    /// The maximum backlog of stats or candy-accounting, which keeps a rebuild from filling the broker.
     private static let maxBacklog = 2_000
-    /// Four chunks: more than a brief restart of PostgreSQL skips.
+    /// Longer runs of empty parts are skipped. Four chunks exceed the gap that a brief restart of PostgreSQL causes.
     private static let maxEmptyParts = 4 * RebuildRequest.partsOfChunk
 
     init(store: BookingStore) { self.store = store }
 
-    /// Gives it access to the broker, without which it publishes nothing.
+    /// Provides access to the broker. Until this is called, no bookings are published.
     func begin(_ broker: any BackgroundBroker) { self.broker.withLock { $0 = broker } }
 
-    /// Begins with the last part, because Redis usually loses the latest bookings.
+    /// Performs one step. The last parts are published first, because Redis usually loses the most recent bookings.
     func handle(_ command: Received<RebuildRequest>) async throws -> Disposition {
         let request = command.message
         let delivery = command.delivery
@@ -48,7 +49,7 @@ final class Rebuilds: Sendable {
         return .done(messages)
     }
 
-    /// How many parts directly before one have no bookings; nil unless they are many.
+    /// The number of empty parts directly before `part`; nil unless it exceeds ``maxEmptyParts``.
     private func emptyParts(before part: Int, from first: Int) async throws -> Int? {
         let previous = try await store.lastBooking(below: part * RebuildRequest.partSize)
         let count = part - max(first, previous.map { $0 / RebuildRequest.partSize + 1 } ?? 0)

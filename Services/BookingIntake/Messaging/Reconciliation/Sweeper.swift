@@ -3,19 +3,19 @@ import CarameloRuntime
 import Logging
 import Metrics
 
-/// Reconciles the database with the broker after lost messages or a deleted queue.
+/// Recovers the bookings whose messages were lost, for example because a queue was deleted.
 ///
 /// A booking is stuck if it stays pending although the queues of its next steps are empty. The sweeper publishes its
-/// `booking.accepted` again; a duplicate is harmless. Each round also runs the ``OutboxRelay``.
+/// `booking.accepted` again; a duplicate is harmless. Each run also runs the ``OutboxRelay``.
 actor Sweeper {
     let store: BookingStore
-    /// A booking that is pending for longer is stuck. It is also the time between rounds.
+    /// The time after which a pending booking counts as stuck. It is also the interval between runs.
     let timeout: Duration
 
-    /// How often a booking is published again. After that it is only counted in the metric.
+    /// The maximum number of times that a booking is published again. Afterwards it is only counted in the metric.
     private static let maxAttempts = 5
 
-    /// By booking number: how often it was published again, and when the next attempt is due.
+    /// For each stuck booking number, the attempts so far and the time of the next attempt.
     private var attempts: [Int: (count: Int, next: ContinuousClock.Instant)] = [:]
     /// No booking with a lower number is pending.
     private var lowest = 0

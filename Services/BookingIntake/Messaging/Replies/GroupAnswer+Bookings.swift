@@ -9,7 +9,7 @@ extension GroupAnswer {
 }
 
 extension GroupAnswer.Line {
-    /// A line for each booking, with as many of the problems as fit a message.
+    /// A line for each booking, with as many of the problems as fit into a message.
     fileprivate static func all(of bookings: [StoredBooking]) -> [Self] {
         var lines = bookings.map(Self.init)
         let problems = bookings.map { $0.request.problems.flatMap(StoredProblems.read) ?? [] }

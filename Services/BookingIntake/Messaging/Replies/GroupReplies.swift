@@ -2,14 +2,15 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-// A group or an exchange is answered when its last booking is decided. Until then its reply addresses are in the table
-// `group_askers`.
+// A group or an exchange gets its reply when its last booking is decided. Until then, its reply addresses are stored in
+// the table `group_askers`.
 
-/// A command that waits for the bookings of a row of `groups`, with the names for its reply's `ignored`.
+/// A group or exchange whose reply waits for pending bookings. `id` is its key in the table `groups`, and `ignored`
+/// lists the ignored fields for the reply.
 typealias AwaitedGroup = (id: String, delivery: Delivery, ignored: [String])
 
 extension PostgresConnection {
-    /// Stores the reply addresses of those commands that have one.
+    /// Stores the commands' reply addresses. Commands without a `reply_to` are skipped.
     func storeReplyAddresses(ofGroups commands: [AwaitedGroup]) throws(PostgresError) {
         let waiting = commands.compactMap { command in
             ReplyAddress(command.delivery).map {
@@ -29,7 +30,7 @@ extension PostgresConnection {
 }
 
 extension BookingStore {
-    /// The replies to the senders of those groups that have no pending booking left.
+    /// The replies to the senders of the given groups that have no pending booking left.
     func replies(toGroups groupIDs: Set<String>, causedBy delivery: Delivery) async throws -> [Reply] {
         try await inStatements { connection throws(PostgresError) in
             let rows = try connection.run(
@@ -61,7 +62,7 @@ extension BookingStore {
     }
 }
 
-/// The column `group_askers.ignored`.
+/// The contents of the column `group_askers.ignored`.
 private struct IgnoredNames: Codable {
     let names: [String]
 

@@ -3,11 +3,11 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// The address of a pending request is stored, because any replica may get the price. The tables are `askers` and, for
-/// groups, `group_askers`.
+/// The reply address of a pending request is stored, because any replica may receive the price. The tables are `askers`
+/// for requests and `group_askers` for groups.
 extension ReplyAddress {
     var storedReplyTo: String { replyTo.asStorableProperty }
-    /// Empty for none.
+    /// Empty if the message has no correlation id.
     var storedCorrelationID: String { correlationID?.asStorableProperty ?? "" }
 
     init(_ row: PostgresRow) throws(PostgresError) {
@@ -17,7 +17,7 @@ extension ReplyAddress {
 }
 
 extension PostgresConnection {
-    /// Stores who waits for pending bookings.
+    /// Stores the reply addresses that wait for pending bookings.
     func storeReplyAddresses(_ waiting: [(booking: Int, address: ReplyAddress)]) throws(PostgresError) {
         if waiting.isEmpty { return }
         let numbers = PostgresBinding(.ints(waiting.map(\.booking)))
@@ -33,7 +33,7 @@ extension PostgresConnection {
             """)
     }
 
-    /// Who waits for these bookings, by booking number.
+    /// The reply addresses that wait for the bookings, by booking number.
     func replyAddresses(of bookings: some Sequence<StoredBooking>) throws(PostgresError) -> [Int: [ReplyAddress]] {
         let numbers = bookings.filter(\.request.hasReplyAddresses).map(\.number)
         if numbers.isEmpty { return [:] }
@@ -49,7 +49,8 @@ extension PostgresConnection {
 }
 
 extension StoredBooking {
-    /// The replies with its first outcome: the confirmation, even if a requested cancellation followed at once.
+    /// The replies to the booking's request. They contain the first outcome, so a sender gets the confirmation even if
+    /// a requested cancellation followed at once.
     func replies(to addresses: [ReplyAddress]?, causedBy delivery: Delivery) -> [Reply] {
         guard let addresses else { return [] }
         let body = outcomes.first.map(JSON.encode) ?? JSON.encode(reply)

@@ -2,18 +2,21 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// `--publish-since`: publishes outcomes, changes and cancellations again, after the broker has lost them.
+/// Implements `--publish-since`, which publishes outcomes, changes and cancellations again, after the broker has lost
+/// them.
 struct Republication: Sendable {
     struct Totals: Equatable {
         var published = 0
-        /// Events whose bytes can't be made again. An erasure has removed their values, or 0.3 did not store them.
+        /// The events that cannot be reproduced byte for byte, because an erasure has removed their values or release
+        /// 0.3 did not store them.
         var skipped = 0
     }
 
     let store: BookingStore
     let since: Timestamp
 
-    /// The most booking numbers that one statement scans. The times have no index.
+    /// The maximum range of booking numbers that one statement scans. A scan is needed because the times are not
+    /// indexed.
     private static let scanSize = 50_000
     private static let pageSize = 256
 
@@ -30,7 +33,8 @@ struct Republication: Sendable {
         return totals
     }
 
-    /// The first bookings of a range that have had an event since, each with its changes of that time.
+    /// The first page of the bookings in a range that have had an event since ``since``, each with its changes from
+    /// that period.
     private func page(of numbers: Range<Int>) async throws -> [(booking: StoredBooking, changes: [StoredChange])] {
         let first = PostgresBinding(.int(numbers.lowerBound))
         let end = PostgresBinding(.int(numbers.upperBound))
@@ -50,7 +54,7 @@ struct Republication: Sendable {
         }
     }
 
-    /// In the order in which they happened.
+    /// The booking's messages in chronological order. Also adds their counts to `totals`.
     private func messages(
         of booking: StoredBooking, _ changes: [StoredChange], _ totals: inout Totals
     ) -> [OutgoingMessage] {
@@ -72,7 +76,8 @@ struct Republication: Sendable {
 }
 
 extension StoredBooking {
-    /// Whether no erasure has touched this one of its outcomes.
+    /// Whether the outcome can be reproduced byte for byte, which is impossible if an erasure has removed any of its
+    /// values.
     fileprivate func canReproduce(of outcome: BookingOutcome) -> Bool {
         let hasLostFirstAddress = decision?.details != nil && decision?.details?.email == nil
         return !booking.isErased && !(outcome.status == .confirmed && hasLostFirstAddress)

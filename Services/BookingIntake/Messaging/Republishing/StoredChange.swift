@@ -1,12 +1,12 @@
 import CarameloContract
 import CarameloPostgres
 
-/// A row of `booking_changes` that has had an event.
+/// A row of `booking_changes` for which a `booking.changed` was created.
 struct StoredChange: Sendable {
     let change: Int
     let changedAt: Timestamp
     let epoch: Int?
-    /// Nil if a release up to 0.3 has stored it.
+    /// Nil if a release up to 0.3 stored the change.
     let reason: BookingChanged.Reason?
     let details: ChangeDetails?
     let origin: String?
@@ -22,7 +22,7 @@ struct StoredChange: Sendable {
         arrivesAt = try row.optionalTime("arrives_ms")
     }
 
-    /// The former values as its event had them; nil if they are not stored, or erased.
+    /// The previous values as they appeared in the event; nil if they were not stored or have been erased.
     fileprivate var before: BookingChanged.Before? {
         guard let details, var before = details.before, let after = details.after else { return nil }
         guard (before.email == nil) == (after.email == nil) else { return nil }
@@ -49,9 +49,9 @@ extension PostgresConnection {
 }
 
 extension StoredBooking {
-    /// Makes the events of its latest changes again, by undoing one after the other from its present values. It stops
-    /// at a change whose former values are unknown.
-    /// - Parameter changes: oldest first, as are the events.
+    /// Reconstructs the events of the booking's latest changes. It starts from the current values and undoes one change
+    /// at a time, until it reaches a change whose previous values are unknown.
+    /// - Parameter changes: ordered from oldest to newest, like the returned events.
     func events(ofLatest changes: [StoredChange]) -> [BookingChanged] {
         var departure = booking.status == .cancelled ? cancellation?.departure : booking.departsAt
         guard !booking.isErased, booking.flightID == nil || departure != nil else { return [] }

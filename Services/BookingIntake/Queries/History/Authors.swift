@@ -2,8 +2,9 @@ import CarameloPostgres
 import CarameloRuntime
 
 extension PostgresStatement {
-    /// Who requested a booking. A replacement belongs to the trip's publisher, but was requested by the author of the
-    /// exchange, who has cancelled the replaced booking. The author of a rejected exchange is not stored.
+    /// An SQL expression for who requested a booking. A replacement belongs to the trip's publisher, but was requested
+    /// by the author of the exchange, who has cancelled the replaced booking. The author of a rejected exchange is not
+    /// stored.
     /// - Parameter booking: the alias of a row with `replaces`, `request_id` and `publisher`.
     static func requestAuthor(of booking: PostgresStatement) -> PostgresStatement {
         """
@@ -15,8 +16,7 @@ extension PostgresStatement {
 }
 
 extension AuthorName {
-    /// The author as a publisher may see it: nil unless it is that publisher, because the others are logins of the
-    /// broker.
+    /// The author as shown to a publisher. Other authors are hidden, because their names are broker logins.
     /// - Parameter publisher: nil for an operator, who sees every author.
     static func shown(_ author: String?, to publisher: String?) -> String? {
         guard let publisher else { return author }

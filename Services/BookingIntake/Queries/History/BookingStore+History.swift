@@ -3,8 +3,8 @@ import CarameloPostgres
 import CarameloRuntime
 
 extension BookingStore {
-    /// A page of a booking's history; `nil` if no such request is stored, or it is another publisher's. The cursor is
-    /// the number of steps on the pages before.
+    /// A page of a booking's history; `nil` if no such request is stored, or the booking belongs to another publisher.
+    /// The cursor is the number of steps on the previous pages.
     func history(_ query: HistoryQuery, for publisher: String?) async throws -> BookingHistory? {
         let start = query.after.flatMap { Int($0) } ?? 0
         return try await inTransaction { connection throws(PostgresError) in
@@ -26,7 +26,9 @@ extension BookingStore {
 }
 
 extension PostgresConnection {
-    /// - Parameter limit: how many of the first steps must be right.
+    /// Loads the history.
+    /// - Parameter limit: the number of steps from the start that must be complete. Later changes and mails may be
+    ///   missing.
     fileprivate func history(of booking: StoredBooking, limit: Int) throws(PostgresError) -> StoredHistory {
         let row = try run(
             """
@@ -74,8 +76,8 @@ extension PostgresConnection {
         }
     }
 
-    /// The routing keys of the first 100 commands that wait for a booking or its group, without a publisher's name.
-    /// Those with another publisher's name are left out: they will be refused.
+    /// The routing keys of the first 100 commands that wait for a booking or its group, with any publisher's name
+    /// removed. Commands from other publishers are omitted, because they will be refused.
     fileprivate func commands(waitingFor booking: StoredBooking) throws(PostgresError) -> [String] {
         let rows = try run(
             """

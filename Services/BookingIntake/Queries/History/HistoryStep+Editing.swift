@@ -10,10 +10,11 @@ extension HistoryStep {
 
     init(_ kind: Kind, at time: Timestamp, by author: String?) { self.init(kind, at: time, by: author, reason: nil) }
 
-    /// An erasure may have removed one of the two addresses.
+    /// Whether the step changes the e-mail address. Both sides are checked, because an erasure may have removed either
+    /// address.
     var changesAddress: Bool { before?.email != nil || after?.email != nil }
 
-    /// The same step, at this time if its own is earlier.
+    /// The step with its time raised to `time`, if it is earlier.
     func notBefore(_ time: Timestamp) -> HistoryStep {
         guard at < time, let step else { return self }
         var later = HistoryStep(step, at: time, by: by, reason: reason)

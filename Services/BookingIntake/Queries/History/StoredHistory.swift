@@ -1,12 +1,12 @@
 import CarameloContract
 
-/// What is stored about a booking's past. The request, the outcome and the cancellation are read from the booking's own
-/// row, so a plain booking writes nothing for its history.
+/// Assembles a booking's history from its stored data. The request, the outcome and the cancellation are read from the
+/// booking's own row, so a plain booking writes nothing for its history.
 struct StoredHistory: Sendable {
     /// A row of `booking_changes`.
     struct Change: Sendable {
         var step: HistoryStep
-        /// Whether it has had an event.
+        /// Whether the change had a `booking.changed` event.
         let isPublished: Bool
     }
 
@@ -15,7 +15,7 @@ struct StoredHistory: Sendable {
     let cancelledBy: String?
     let erasedBy: String?
     let commentedAt: Timestamp?
-    /// In their order.
+    /// The changes in chronological order.
     let changes: [Change]
     let mails: [HistoryStep]
 
@@ -25,11 +25,11 @@ struct StoredHistory: Sendable {
         if let commentedAt { steps.append(HistoryStep(.commented, at: commentedAt)) }
         if let erasedAt = booking.erasedAt { steps.append(HistoryStep(.erased, at: erasedAt, by: erasedBy)) }
         steps.sort { $0.at < $1.at }
-        // Release 0.3 erased a booking without the details of its changes.
+        // An erasure by release 0.3 left the personal data in the details of changes.
         return booking.isErased ? steps.map(\.withoutPersonalData) : steps
     }
 
-    /// The steps whose order is certain.
+    /// The request, decision, changes and cancellation, whose order is known regardless of their times.
     private var lifecycle: [HistoryStep] {
         let changes = completedChanges
         let whilePending = booking.isRecord ? 0 : changes.count { !$0.isPublished }
@@ -63,18 +63,19 @@ struct StoredHistory: Sendable {
         return step
     }
 
-    /// The name, address and flight with which it was decided.
+    /// The name, address and flight with which the booking was decided.
     private var original: HistoryStep.Details {
         guard let confirmed = booking.decision?.details else {
             return HistoryStep.Details(booking.passengerName, booking.email, booking.flightID)
         }
-        // The first correction has no former address if that was erased.
+        // If the original address was erased, the first change of address has no previous value.
         let correction = changes.map(\.step).first(where: \.changesAddress)
         let isAddressErased = correction != nil && correction?.before?.email == nil
         return HistoryStep.Details(confirmed.passengerName, isAddressErased ? nil : confirmed.email, confirmed.flightID)
     }
 
-    /// Its flight before these changes; `nil` without one, or if an erasure has left no way to tell.
+    /// The booking's flight before these changes; `nil` if it had no flight, or if an erasure has removed that
+    /// information.
     private func flight(before changes: [Change]) -> String? {
         let move = changes.first { $0.step.after == nil || $0.step.after?.flightID != nil }
         guard let move else { return original.flightID }
@@ -83,7 +84,8 @@ struct StoredHistory: Sendable {
         return isOriginalUnknown ? nil : original.flightID
     }
 
-    /// Releases up to 0.3 store only the time of a change. If it is the only one, the booking tells what it was.
+    /// The changes, with missing details filled in where possible. Releases up to 0.3 stored only the time of a change.
+    /// If it is the booking's only change, its details follow from comparing the original and current values.
     private var completedChanges: [Change] {
         guard changes.count == 1, var change = changes.first, change.step.reason == nil else { return changes }
         var before = HistoryStep.Details()
@@ -99,9 +101,9 @@ struct StoredHistory: Sendable {
         return [change]
     }
 
-    /// A mail with its address, if that is certain: no earlier change can have set another one.
+    /// Adds the recipient to a mail's step, but only if no earlier change may have changed the address.
     private func withAddress(_ mail: HistoryStep) -> HistoryStep {
-        // The time is notifier's, whose clock may be behind.
+        // The time comes from notifier's clock, which may be behind.
         var mail = mail.notBefore(booking.decision?.at ?? booking.request.acceptedAt)
         let isUncertain = changes.map(\.step).contains { change in
             change.at <= mail.at && (change.after == nil || change.changesAddress)
@@ -110,7 +112,8 @@ struct StoredHistory: Sendable {
         return mail
     }
 
-    /// A time is the start of its transaction, which may then have waited for the step before. So it is moved up.
+    /// Raises each step's time to at least that of the previous step. A stored time is the start of its transaction,
+    /// which may then have waited for the previous step's lock.
     private static func withMonotonicTimes(_ steps: [HistoryStep]) -> [HistoryStep] {
         steps.reduce(into: []) { ordered, step in ordered.append(step.notBefore(ordered.last?.at ?? step.at)) }
     }

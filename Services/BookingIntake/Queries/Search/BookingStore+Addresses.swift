@@ -8,18 +8,19 @@ extension PostgresStatement {
         #"hashtextextended(lower(regexp_replace(\#(address) COLLATE "C", '[^!-~]', '', 'g')), 0)"#
     }
 
-    /// Whether a booking's present address has the same key as this one.
+    /// The condition that a booking's current address has the same key as `address`.
     static func mayHave(address: String) -> PostgresStatement {
         "\(addressKey(of: "email")) = \(addressKey(of: "\(address)::text"))"
     }
 }
 
 extension BookingStore {
-    /// The latest bookings below a number that may have an address. It needs ``BackgroundIndex/addresses``.
+    /// The latest bookings below `number` that may have the address. Requires the index ``BackgroundIndex/addresses``.
     func candidates(forAddress address: String, below number: Int) async throws -> Candidates {
         let stored = PostgresStatement.addressKey(of: "email")
         let wanted = PostgresStatement.addressKey(of: "\(address)::text")
-        // With `=`, the primary key would give this order too. PostgreSQL might then scan it to its end.
+        // The condition is written as a range. With `=`, the primary key would also provide the order, and PostgreSQL
+        // might scan that index to its end.
         let found = try await bookings(
             where: """
                 \(stored) >= \(wanted) AND (\(stored), number) < (\(wanted), \(number)::bigint)
@@ -30,6 +31,6 @@ extension BookingStore {
 }
 
 extension StoredBooking {
-    /// Whether this is its present address, in any letter case.
+    /// Whether the booking's current e-mail address equals `address`, ignoring letter case.
     func has(address: String) -> Bool { booking.email?.lowercased() == address.lowercased() }
 }

@@ -1,15 +1,15 @@
 import CarameloPostgres
 
-/// What one statement of a search has found: bookings that may match, the latest first.
+/// The result of one statement of a search: the bookings that may match, latest first.
 struct Candidates: Sendable {
-    /// The most bookings that a statement returns.
+    /// The maximum number of bookings that a statement returns.
     static let maxCount = 100
 
     let bookings: [StoredBooking]
-    /// The search goes on below this number; `nil` if it is over.
+    /// The search continues below this number; `nil` if the search is complete.
     let nextUpperBound: Int?
 
-    /// - Parameter end: where the search goes on if the statement has not reached its limit.
+    /// - Parameter end: the number below which the search continues if the statement has not reached its limit.
     init(_ bookings: [StoredBooking], scannedDownTo end: Int?) {
         self.bookings = bookings
         nextUpperBound = bookings.count == Self.maxCount ? bookings.last?.number : end
@@ -17,7 +17,8 @@ struct Candidates: Sendable {
 }
 
 extension BookingStore {
-    /// The most booking numbers that one statement scans. Others get the connection in between.
+    /// The maximum range of booking numbers that one statement scans, so that other work can use the connection between
+    /// statements.
     private static let searchStride = 10_000
 
     /// Scans the latest bookings below a number for a condition that has no index.
@@ -33,7 +34,7 @@ extension BookingStore {
         return Candidates(found, scannedDownTo: first > 1 ? first : nil)
     }
 
-    /// The booking with this number, the one with this `request_id`, and the group with this id; the latest first.
+    /// The bookings that have the number, or that have `id` as their request id or group id; latest first.
     func bookings(number: Int?, id: String) async throws -> [StoredBooking] {
         let id = PostgresBinding(.text(id))
         return try await bookings(

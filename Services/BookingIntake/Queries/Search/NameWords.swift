@@ -1,10 +1,11 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The words, or beginnings of words, that a name must have, in any order, letter case and accents.
+/// Matches passenger names against a search text. Each word of the text must be a prefix of a word in the name. Word
+/// order, letter case and accents are ignored.
 ///
-/// PostgreSQL can't fold accents without an extension, and its letter case depends on the locale. So it only picks
-/// candidates, by patterns in ASCII. ``match(_:)`` decides.
+/// PostgreSQL cannot remove accents without an extension, and its case conversion depends on the locale. SQL therefore
+/// only selects candidates with ASCII patterns, and ``match(_:)`` decides.
 struct NameWords: Sendable {
     private let words: Set<String>
 
@@ -14,7 +15,8 @@ struct NameWords: Sendable {
         if words.isEmpty { return nil }
     }
 
-    /// Whether each word begins a word of the name. `O'Brien` has `o`, `brien` and `obrien`.
+    /// Whether each search word is a prefix of a word in the name. The name `O'Brien` has the words `o`, `brien` and
+    /// `obrien`.
     func match(_ name: String) -> Bool {
         let name = Text.withoutCaseAndAccents(name)
         let joined = name.split(whereSeparator: \.isWhitespace).map { Self.words(of: String($0)).joined() }
@@ -22,7 +24,8 @@ struct NameWords: Sendable {
         return words.allSatisfy { word in parts.contains { $0.utf8.starts(with: word.utf8) } }
     }
 
-    /// A condition that each matching booking meets, and few others do. The longest words are likely the rarest.
+    /// An SQL condition that is true for every matching booking, and for few other bookings. It uses the three longest
+    /// words, which are likely to be the rarest.
     var condition: PostgresStatement {
         let longest = words.sorted { ($0.count, $0) > ($1.count, $1) }.prefix(3)
         return #"passenger_name COLLATE "C" ~ ALL(\#(longest.map(Self.pattern))::text[])"#

@@ -1,12 +1,13 @@
 import CarameloContract
 
-/// `query.find`. A text is first looked up as a number or id, then searched as an address or a name.
+/// Handles `query.find`. The text is first looked up as a booking number or id, and then searched as an e-mail address
+/// or a name.
 ///
-/// Bookings with that number or id come on the first page however old they are. Names have no index, so a page has
-/// what a scan from the latest booking backwards finds in ``timeLimit``.
+/// Bookings with that number or id appear on the first page regardless of their age. Names are not indexed, so each
+/// page contains the matches that a backward scan from the latest booking finds within ``timeLimit``.
 struct Search: Sendable {
     let store: BookingStore
-    /// After this time a page begins no further statement.
+    /// No further statement is started for a page after this time.
     var timeLimit = Duration.milliseconds(500)
 
     /// Searches below a booking number.
@@ -21,7 +22,7 @@ struct Search: Sendable {
         for booking in exact where cursor.isInExactMatches && booking.number < cursor.below {
             guard page.add(booking) else { return page.reply(next: .init(at: booking, isInExactMatches: true)) }
         }
-        // A known number or id is not a name as well, unless it could be one, such as `marta`.
+        // A text that matches a number or id is also searched as a name only if it has no digit, like `marta`.
         if !exact.isEmpty, text.contains(where: \.isNumber) { return page.reply(next: nil) }
         guard let (source, matches) = try await strategy(for: text) else { return page.reply(next: nil) }
         let listed = Set(exact.map(\.number))
@@ -37,7 +38,8 @@ struct Search: Sendable {
         return page.reply(next: SearchCursor(below: below, isInExactMatches: false))
     }
 
-    /// Where the candidates come from, and which of them match; `nil` if the text is neither an address nor a name.
+    /// The source of candidates, and the predicate that selects the matches; `nil` if the text is neither an address
+    /// nor a name.
     private func strategy(for text: String) async throws -> (Source, (StoredBooking) -> Bool)? {
         guard text.utf8.contains(UInt8(ascii: "@")) else {
             guard let words = NameWords(text) else { return nil }
@@ -50,7 +52,8 @@ struct Search: Sendable {
         return (isIndexed ? indexed : scanned, { $0.has(address: text) })
     }
 
-    /// The text as an id. The mails of 0.3 have a blank after each dot of an id.
+    /// Converts the text to an id. Spaces after dots are removed, because the mails of release 0.3 printed ids with
+    /// such spaces.
     private static func id(in text: String) -> String {
         let parts = text.split(whereSeparator: \.isWhitespace)
         return parts.dropLast().allSatisfy { $0.hasSuffix(".") } ? parts.joined() : text

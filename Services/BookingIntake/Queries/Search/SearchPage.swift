@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The bookings of one reply to `query.find`.
+/// Collects the bookings for one reply to `query.find`, up to the size limit of a page.
 struct SearchPage {
     private var bookings: [StoredBooking] = []
     private var size = 0
@@ -18,9 +18,11 @@ struct SearchPage {
     }
 }
 
-/// Where a search goes on. On the wire it is the booking number ``below``, which the command line and the page show.
+/// The position at which a search continues. It is sent as the booking number ``below``, which the command line and the
+/// web page display.
 struct SearchCursor {
-    /// Is added for ``isInExactMatches``. Only a group that fills a page needs it.
+    /// The offset that encodes ``isInExactMatches`` in the number. It is needed only if a matching group fills a whole
+    /// page.
     private static let exactOffset = 1_000_000_000_000_000
 
     /// The next page has lower booking numbers.

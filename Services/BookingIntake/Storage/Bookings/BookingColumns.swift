@@ -2,12 +2,13 @@ import CarameloContract
 import CarameloPostgres
 
 extension StoredBooking {
-    /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`.
+    /// The select list that ``init(_:)`` reads. The table `bookings` must have the alias `b`.
     static let columns = columns(schedule: "schedule_of(b.flight_id)", zones: "NULL::text")
-    /// The same with the time zones, which replies to queries need, and commands do not.
+    /// ``columns`` with the flight's time zones, which only the replies to queries need.
     static let columnsWithZones = columns(schedule: "schedule_of(b.flight_id)", zones: "zones_of(b.flight_id)")
 
-    /// The double of `date_part` is exact enough for milliseconds, and cheaper than the numeric of `extract`.
+    /// Builds the select list. Times use `date_part`, whose double is exact enough for milliseconds, and faster than
+    /// the numeric that `extract` returns.
     /// - Parameter schedule: the expression for the current schedule of the booking's flight.
     /// - Parameter zones: the expression for the time zones of that flight.
     static func columns(schedule: PostgresStatement, zones: PostgresStatement) -> PostgresStatement {
@@ -30,14 +31,16 @@ extension StoredBooking {
         """
     }
 
-    /// A booking without a flight has `confirmed_as` from its first change on, so most plain bookings need no lookup.
+    /// The number of the booking's latest published change. The lookup is skipped for a booking without a flight and
+    /// without `confirmed_as`, because the first change of such a booking sets that column.
     static let latestChange: PostgresStatement = """
         CASE WHEN b.flight_id IS NOT NULL OR b.confirmed_as IS NOT NULL THEN (
             SELECT change FROM booking_changes WHERE booking_number = b.number AND change > 0
             ORDER BY change DESC LIMIT 1) END
         """
 
-    /// What the server adds to a request when it inserts it. Returning all ``columns`` would be slower.
+    /// The columns whose values PostgreSQL determines when a request is inserted. Returning all ``columns`` would be
+    /// slower.
     static let generatedColumns: PostgresStatement = """
         b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
@@ -74,7 +77,7 @@ extension Booking {
         // Releases up to 0.3 stored no time of erasure. A valid request lacks a name only if it was erased.
         let isErasedByOldRelease = passengerName == nil && problems == nil
         isErased = erasedAt != nil || isErasedByOldRelease
-        // An erasure by an earlier release leaves the fields which that release does not know.
+        // An erasure by an earlier release did not clear the personal fields that were added later.
         if isErased { details = details.withoutPersonalData }
     }
 

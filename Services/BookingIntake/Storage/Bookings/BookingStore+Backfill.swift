@@ -3,7 +3,8 @@ import CarameloPostgres
 
 extension BookingStore {
     /// Stores the records that are new and valid, and registers their customers.
-    /// - Returns: for each record its booking, or nil if it is invalid or its id is reused; and the new request ids.
+    /// - Returns: `stored` has the booking of each record, or nil if the record is invalid or reuses an id. `new` has
+    ///   the request ids that were inserted.
     func record(
         _ records: [(record: BookingRecord, publisher: String)], lockWait: Duration
     ) async throws -> (stored: [StoredBooking?], new: Set<String>) {
@@ -35,7 +36,7 @@ extension BookingStore {
         }
     }
 
-    /// The statement returns a row for each new booking. `is_first` says whether it is its customer's first.
+    /// Inserts records, and returns a row for each new booking. `is_first` is true for a customer's first booking.
     private static func insertion(_ records: [BookingRecord], from publishers: [String]) -> PostgresStatement {
         let requests = records.map(\.request)
         let stored = [

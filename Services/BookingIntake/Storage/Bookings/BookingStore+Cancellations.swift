@@ -3,7 +3,7 @@ import CarameloPostgres
 
 extension BookingStore {
     /// Cancels the confirmed bookings whose cancellation arrived while they were pending, in one transaction.
-    /// - Returns: all of the bookings as they are stored now.
+    /// - Returns: all of the bookings in their current state.
     func applyRequestedCancellations(_ bookings: [StoredBooking], lockWait: Duration? = nil) async throws
         -> [StoredBooking]
     {
@@ -22,8 +22,9 @@ extension BookingStore {
 
 extension PostgresConnection {
     /// Cancels confirmed bookings that the caller has locked. Locks their customers, then their flights.
-    /// - Parameter author: `nil` for a cancellation that was remembered, whose author is stored already.
-    /// - Returns: the bookings as they are stored now.
+    /// - Parameter author: `nil` for a cancellation that arrived while the booking was pending, whose author is stored
+    ///   already.
+    /// - Returns: the bookings in their current state.
     func cancel(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
         takePointsBack(of: confirmed)
         var seats = SeatInventory()
@@ -32,7 +33,7 @@ extension PostgresConnection {
         return try markCancelled(confirmed.map { ($0, author) })
     }
 
-    /// Remembers the cancellation of pending bookings until they are confirmed.
+    /// Marks pending bookings, so that they are cancelled as soon as they are confirmed.
     func requestCancellation(of pending: [Booking], by author: String) {
         if pending.isEmpty { return }
         enqueue(
@@ -42,7 +43,7 @@ extension PostgresConnection {
             """)
     }
 
-    /// The part of ``cancel(_:by:)`` that changes the bookings themselves.
+    /// Updates only the rows of the bookings. Unlike ``cancel(_:by:)``, it leaves the points and seats to the caller.
     func markCancelled(_ confirmed: [(booking: StoredBooking, author: String?)]) throws(PostgresError)
         -> [StoredBooking]
     {
@@ -59,12 +60,13 @@ extension PostgresConnection {
                 """)
     }
 
-    /// Takes back the points for the prices. A customer keeps the bonus for the first booking.
+    /// Deducts the points that the bookings have earned. A customer keeps the bonus for the first booking.
     func takePointsBack(of bookings: [StoredBooking]) {
         var customers: [StoredKey: (points: Int, bookings: Int)] = [:]
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
-            // The stored points count, because the setting may have changed. A record has earned no points.
+            // The stored points are deducted, because the points per amount may have been reconfigured since. A record
+            // has earned no points.
             let bonus = booking.decision?.isFirstBooking == true ? Loyalty.firstBookingBonus : 0
             let points = booking.isRecord ? 0 : (booking.decision?.loyaltyPoints ?? bonus) - bonus
             customers[customer, default: (0, 0)].points += points

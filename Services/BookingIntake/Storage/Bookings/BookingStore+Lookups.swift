@@ -29,7 +29,7 @@ extension BookingStore {
     /// The highest booking number, 0 if there is no booking.
     func lastBooking() async throws -> Int { try await run(.lastBooking)[0].int("number") }
 
-    /// The lowest number of a booking, from `number` on. Scans use it to step over gaps, which may have any size.
+    /// The lowest booking number that is at least `number`. Scans use it to skip gaps, which may have any size.
     func firstBooking(from number: Int) async throws -> Int? {
         try await run(.firstBooking(from: number))[0].optionalInt("number")
     }

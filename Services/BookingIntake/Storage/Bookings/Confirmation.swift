@@ -1,18 +1,20 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The statements that confirm pending bookings. Each also awards the points, registers new customers and adds the
-/// bookings to the outbox. It returns the confirmed bookings, and skips those that were promised another total.
+/// The statements that confirm pending bookings. Each statement also awards the points, registers new customers, adds
+/// the bookings to the outbox, and returns the confirmed bookings. A booking whose promised total differs from the
+/// price is skipped.
 ///
-/// A new customer gets a bonus. `xmax = 0` is true for a row that the statement inserted, and false for one it updated.
+/// A new customer gets a bonus. `xmax = 0` identifies new customers: it is true for an inserted row, and false for an
+/// updated row.
 ///
-/// A flight's schedule is read after its bookings are locked, and a change of the schedule takes the same locks. So
-/// either the confirmation has the new schedule, or that change sees the booking confirmed and publishes
+/// A flight's schedule is read after its bookings are locked, and `flight.schedule` takes the same locks. Either the
+/// confirmation therefore contains the new schedule, or `flight.schedule` sees the confirmed booking and publishes
 /// `booking.changed`.
 extension PostgresStatement {
-    /// Confirms a batch. A new customer's bonus goes to their first booking in it.
+    /// Confirms a batch. A new customer's bonus goes to their first booking in the batch.
     ///
-    /// Three things make it fast:
+    /// The statement is written for speed:
     /// - Each UPDATE or lock has one source. PostgreSQL copies every row of each further joined source, which costs a
     ///   fifth of the statement's time.
     /// - First bookings are looked up with IN, not joined. PostgreSQL expects one row there and would choose a nested
@@ -64,7 +66,7 @@ extension PostgresStatement {
             """
     }
 
-    /// Confirms one booking, or none for nil. Without the joins it takes a third less time.
+    /// Confirms one booking, or no booking if `price` is nil. This form has no joins, and takes a third less time.
     static func confirmOne(_ price: BookingPriced?, _ sale: SaleSettings) -> PostgresStatement {
         let number = PostgresBinding(.int(price?.bookingNumber))
         let points = PostgresBinding(.int(price.map(sale.points)))

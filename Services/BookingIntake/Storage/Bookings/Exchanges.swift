@@ -12,10 +12,10 @@ extension PostgresConnection {
             """)
     }
 
-    /// Links the new bookings of an exchange with the bookings that they were requested to replace. Only the bookings
-    /// of a booked exchange join the trip.
+    /// Links the new bookings of an exchange with the bookings that they were requested to replace. The new bookings
+    /// join the trip only if the exchange was booked.
     /// - Parameter new: in the order of `replaced`.
-    /// - Returns: the new bookings as they are stored now, in the same order.
+    /// - Returns: the new bookings in their current state, in the same order.
     func storeExchange(
         _ id: String, of replaced: [Booking], for new: [Booking], isBooked: Bool
     ) throws(PostgresError) -> [StoredBooking] {
@@ -47,7 +47,8 @@ extension PostgresConnection {
         return numbers.compactMap { number in stored.first { $0.number == number } }
     }
 
-    /// Registers the addresses of replacements before their confirmation, which then awards no bonus for a new customer.
+    /// Registers the customers of replacement bookings in advance, so that the confirmation awards no bonus for a new
+    /// customer.
     func registerCustomers(of bookings: [StoredBooking]) {
         enqueue(
             """

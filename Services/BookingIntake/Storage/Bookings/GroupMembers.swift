@@ -1,10 +1,12 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The column `groups.members`: the numbers of a group's bookings in the order of its requests, followed by the bookings
-/// that have replaced them. An exchange also has a row in `groups`, which lists its requests.
+/// Statements for the column `groups.members`. It lists the numbers of a group's bookings in the order of the requests,
+/// followed by any replacement bookings. An exchange also has a row in `groups`, which lists the bookings that the
+/// exchange has requested.
 extension PostgresConnection {
-    /// - Parameter bookings: all of some new groups, each group's in their order.
+    /// Stores the members of new groups.
+    /// - Parameter bookings: all bookings of these groups. Within each group they must be in the order of the requests.
     func storeMembers(_ bookings: [StoredBooking]) throws(PostgresError) {
         let ids = PostgresBinding(.texts(bookings.map(\.groupID)))
         try run(
@@ -19,7 +21,7 @@ extension PostgresConnection {
             """)
     }
 
-    /// The bookings of those groups that are stored, by group id.
+    /// The members of each group, by group id. Unknown groups are omitted.
     func members(ofGroups ids: [String]) throws(PostgresError) -> [String: [StoredBooking]] {
         if ids.isEmpty { return [:] }
         // LIMIT keeps PostgreSQL from joining the whole table.
@@ -35,7 +37,7 @@ extension PostgresConnection {
         return members
     }
 
-    /// The trips of those bookings that have a group, by group id.
+    /// The trips to which the bookings belong, by group id. Bookings without a group are ignored.
     func trips(of bookings: [Booking]) throws(PostgresError) -> [String: Trip] {
         try members(ofGroups: bookings.compactMap(\.groupID)).mapValues { Trip($0.map(\.booking)) }
     }
@@ -50,8 +52,9 @@ extension PostgresConnection {
         return try members(ofGroups: [groupID])[groupID] ?? []
     }
 
-    /// The trips that break when a flight is cancelled or gets new times, by group id.
-    /// - Parameter moves: the flight's passengers, by what replaces the flight; nil for those who lose their seats.
+    /// The trips that break when a flight is cancelled or rescheduled, sorted by group id.
+    /// - Parameter moves: the flight's passengers, grouped by their new leg. The leg is nil for passengers who lose
+    ///   their seats.
     func brokenTrips(
         on flight: Flight, after moves: [(leg: TripLeg?, bookings: [Booking])]
     ) throws(PostgresError) -> [BrokenTrip] {
@@ -67,6 +70,6 @@ extension PostgresConnection {
 }
 
 extension [StoredBooking] {
-    /// Whether one of them is not decided yet.
+    /// Whether any of the bookings is not decided yet.
     var hasPending: Bool { contains { $0.status == .pending } }
 }

@@ -1,20 +1,20 @@
 import CarameloContract
 import CarameloPostgres
 
-/// A request, and what is stored with it.
+/// A request that is about to be inserted, with the values that are stored alongside.
 struct NewBooking: Sendable {
     let request: ReceivedRequest
     let publisher: String
-    /// The group with which it is requested.
+    /// The group to which the request belongs.
     var groupID: String?
-    /// Whether its sender waits for the outcome: see ``ReplyAddress``.
+    /// Whether the sender waits for the outcome at a ``ReplyAddress``.
     var hasReplyAddress = false
 }
 
 extension PostgresConnection {
-    /// Inserts the requests whose ids are new. The unique `request_id` deduplicates the others. It inserts them in the
-    /// order of their ids, so that all replicas take locks in the same order.
-    /// - Returns: the new bookings. Of an id that occurs twice, one is inserted.
+    /// Inserts the requests whose ids are new. The unique index on `request_id` rejects the other requests. The rows
+    /// are inserted in the order of their ids, so that all replicas acquire locks in the same order.
+    /// - Returns: the new bookings. If an id occurs twice, only one of its requests is inserted.
     func insert(_ requests: [NewBooking]) throws(PostgresError) -> [StoredBooking] {
         let rows = try run(BookingStore.insertion(requests, isSingle: requests.count == 1))
         let indices = Dictionary(
@@ -39,18 +39,20 @@ extension PostgresConnection {
 }
 
 extension BookingStore {
-    /// Connects and has the server plan both statements, so that the first booking doesn't wait. Stores nothing.
+    /// Opens a connection and makes PostgreSQL plan both forms of the insertion, so that the first booking is not
+    /// delayed. Stores nothing.
     func warmUpForRequests() async {
         for isSingle in [true, false] {
             _ = try? await run(Self.insertion([], isSingle: isSingle))
         }
     }
 
-    /// The contract sets the order of the rejection reasons: invalid, expired, unknown destination.
+    /// Inserts requests as pending or rejected bookings. The contract defines the precedence of the rejection reasons:
+    /// invalid, expired, unknown destination.
     /// - Parameter isSingle: whether to use the faster form for one request.
     fileprivate static func insertion(_ bookings: [NewBooking], isSingle: Bool) -> PostgresStatement {
         let requests = bookings.map(\.request)
-        // The key paths of dynamic members would be resolved at run time, so their columns use closures.
+        // These columns use closures, because key paths to dynamic members would be resolved at run time.
         let contents = requests.map(\.contents)
         var stored = [
             InputColumn("request_id", "text", .texts(requests.map(\.requestID))),
@@ -91,7 +93,8 @@ extension BookingStore {
 }
 
 extension BookingContents {
-    /// The e-mail address in lower case; nil if that is the same. It is compared by bytes, as in the database.
+    /// The value of the column `customer`: the e-mail address in lower case, or nil if the address is already in lower
+    /// case. The two forms are compared byte by byte, as in the database.
     fileprivate var customer: String? {
         guard let email = self.email else { return nil }
         let key = email.lowercased()

@@ -4,7 +4,7 @@ import CarameloPostgres
 extension PostgresConnection {
     /// Rejects bookings that the transaction has locked or inserted.
     /// - Parameter rejections: by booking number.
-    /// - Returns: the bookings as they are stored now.
+    /// - Returns: the bookings in their current state.
     func reject(_ rejections: [Int: Rejection]) throws(PostgresError) -> [StoredBooking] {
         if rejections.isEmpty { return [] }
         let input = [

@@ -3,9 +3,10 @@ import CarameloPostgres
 import Logging
 
 extension PostgresConnection {
-    /// Gives new bookings their seats and fares, in their order, and rejects those that can't be booked.
-    /// - Parameter parties: the members of a group, or a single booking. A party is booked whole or not at all.
-    /// - Returns: the bookings that were rejected or repriced, as they are stored now.
+    /// Assigns seats and fares to new bookings in the given order, and rejects the bookings that cannot be sold.
+    /// - Parameter parties: each party is the members of a group, or a single booking, and is booked completely or not
+    ///   at all.
+    /// - Returns: the bookings that were rejected or repriced, in their current state.
     func sellSeats(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
         let parties = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
         let pending = parties.joined().filter { $0.booking.status == .pending }
@@ -15,8 +16,8 @@ extension PostgresConnection {
         return try storeExceptSeats(sale)
     }
 
-    /// Reads the holds that requests name.
-    /// - Parameter seats: has the requests' flights, which are locked.
+    /// Creates a ``Sale`` with the valid holds that the requests name.
+    /// - Parameter seats: contains the requests' flights, which must be locked.
     func beginSale(to requests: [Sale.Request], of seats: SeatInventory, logger: Logger) throws(PostgresError) -> Sale {
         let named = requests.filter { $0.booking.status == .pending }.compactMap(\.hold)
         let holds = try heldSeats(named, on: seats)
@@ -25,14 +26,15 @@ extension PostgresConnection {
     }
 
     /// Stores the used holds, the rejections and the prices.
-    /// - Returns: the bookings that were rejected or repriced, as they are stored now.
+    /// - Returns: the bookings that were rejected or repriced, in their current state.
     @discardableResult
     func storeExceptSeats(_ sale: Sale) throws(PostgresError) -> [StoredBooking] {
         try store(sale.holds)
         return try reject(sale.rejections) + reprice(sale.prices)
     }
 
-    /// - Parameter prices: by booking number.
+    /// Stores the prices that differ from the destination's price or come from a hold.
+    /// - Parameter prices: keyed by booking number.
     private func reprice(_ prices: [Int: (price: Price, hold: HeldSeats?)]) throws(PostgresError)
         -> [StoredBooking]
     {

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloPostgres
 
-/// A row of the table `bookings`: a ``Booking``, and what is needed to recognise its duplicates and to make its events
-/// again, byte for byte. The properties of the booking can be read directly from the row.
+/// A row of the table `bookings`. It consists of a ``Booking``, and of the values that are needed to recognise
+/// duplicates and to reproduce events byte for byte. The properties of the booking can be read directly from the row.
 ///
 /// This is a class because copying so many fields at each step would be slow.
 @dynamicMemberLookup
@@ -12,15 +12,16 @@ final class StoredBooking: Sendable {
         let acceptedAt: Timestamp
         let epoch: Int?
         let contentHash: Int
-        /// The deadline that is part of ``contentHash``. Nil also if a release up to 0.4 has stored the booking.
+        /// The deadline that is part of ``contentHash``. Also nil if a release up to 0.4 stored the booking.
         let expiresAt: Timestamp?
-        /// False if a release up to 0.3 has stored the booking, whose hash then lacks fields in other spellings.
+        /// Whether ``contentHash`` covers fields that were sent under another spelling, such as `hasPet` for `has_pet`.
+        /// False if a release up to 0.3 stored the booking.
         let hashIncludesFieldAliases: Bool
-        /// The JSON of ``StoredProblems``.
+        /// The validation errors, as the JSON of ``StoredProblems``; nil for a valid request.
         let problems: String?
-        /// Whether somebody waits for the outcome: see ``ReplyAddress``.
+        /// Whether a ``ReplyAddress`` is stored for the outcome.
         let hasReplyAddresses: Bool
-        /// The hold is not stored. Only a booking that was just inserted has its id.
+        /// The hold that the request names. It is not stored, and is set only for a booking that was just inserted.
         var holdID: String?
     }
 
@@ -28,30 +29,30 @@ final class StoredBooking: Sendable {
     struct Decision: Sendable {
         let at: Timestamp
         let epoch: Int?
-        /// Nil also if a release up to 0.4 has made the event.
+        /// The flight's schedule at the confirmation. Also nil if a release up to 0.4 confirmed the booking.
         var schedule: Schedule?
         var discount: Int?
         var totalPrice: Int?
         var loyaltyPoints: Int?
         var isFirstBooking: Bool?
-        /// The published details before the first change; nil until a change.
+        /// The published details as they were confirmed. Nil until the first change preserves them.
         var details: PassengerDetails?
         /// The requested flight, if that was cancelled while the booking was pending.
         var movedFrom: PassengerDetails?
-        /// The departure when the seat was held.
+        /// The departure time when the seat was held.
         var heldDeparture: Timestamp?
-        /// The price that differed from the request's `expected_total`.
+        /// The actual price, if it differed from the request's `expected_total`.
         var currentTotal: Int?
-        /// Whether the rejection is not mailed, because a price has changed.
+        /// Whether the rejection is not mailed, because a price has changed or the request was part of an exchange.
         var isUnmailed = false
     }
 
     struct Cancellation: Sendable {
         let at: Timestamp
         let epoch: Int?
-        /// Nil also if a release up to 0.3 has made the event.
+        /// The departure time at the cancellation. Also nil if a release up to 0.3 cancelled the booking.
         let departure: Timestamp?
-        /// Nil also if a release up to 0.4 has made the event.
+        /// The flight's schedule at the cancellation. Also nil if a release up to 0.4 cancelled the booking.
         let schedule: Schedule?
     }
 
@@ -63,21 +64,21 @@ final class StoredBooking: Sendable {
     let customer: String?
     /// The number of the latest `booking.changed`.
     let latestChange: Int?
-    /// Nil also if a release up to 0.3 has erased the booking.
+    /// The time of the erasure. Also nil if a release up to 0.3 erased the booking.
     let erasedAt: Timestamp?
     /// The currency of the database.
     let currency: String
-    /// Nil also if the statement has not looked them up.
+    /// The time zones of the flight. Also nil if the statement did not select them.
     let zones: FlightZones?
 
-    /// Inlining resolves the key path, which is slow at run time.
+    /// Inlining resolves the key path at compile time, which avoids a slow lookup at run time.
     @inline(__always)
     subscript<Value>(dynamicMember property: KeyPath<Booking, Value>) -> Value { booking[keyPath: property] }
 
     /// Whether the destination was registered when the booking was stored.
     var hasKnownDestination: Bool { booking.fare != nil }
 
-    /// - Parameter row: has the ``columns``.
+    /// - Parameter row: contains the ``columns``.
     init(_ row: PostgresRow) throws(PostgresError) {
         booking = try Booking(row)
         request = try Request(row)
@@ -91,7 +92,7 @@ final class StoredBooking: Sendable {
     }
 
     /// A request that was just inserted.
-    /// - Parameter row: has the ``generatedColumns``.
+    /// - Parameter row: contains the ``generatedColumns``.
     init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {
         let contents = new.request.contents
         let epoch = try row.optionalInt("accepted_epoch")

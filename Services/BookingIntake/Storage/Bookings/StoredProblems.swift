@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The column `problems`: why a request is invalid.
+/// The contents of the column `problems`: the validation errors of an invalid request.
 struct StoredProblems: Codable {
     let problems: [Problem]
 

@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The column `booking_changes.details`: the values that a change has replaced and set. An erasure removes some or all.
+/// The contents of the column `booking_changes.details`: the values before and after a change. An erasure removes the
+/// personal values.
 struct ChangeDetails: Codable, Sendable {
     var before: HistoryStep.Details?
     var after: HistoryStep.Details?
@@ -28,9 +29,10 @@ extension ChangeDetails {
 }
 
 extension PostgresConnection {
-    /// Stores changes that have no event: those of a pending booking, and of a record of another system.
+    /// Stores changes that publish no event, because the booking is pending or is a record from another system.
     ///
-    /// They are numbered 0, -1, -2, …, so that the first `booking.changed` still gets the number 1, in all releases.
+    /// These changes are numbered 0, -1, -2 and so on, so that the first `booking.changed` gets the number 1 in every
+    /// release.
     func storeSilentChanges(_ changes: [NewChange], reason: BookingChanged.Reason) throws(PostgresError) {
         if changes.isEmpty { return }
         let details = changes.map { ChangeDetails($0).json }

@@ -4,7 +4,7 @@ import CarameloPostgres
 extension PostgresConnection {
     /// Stores the values and revisions of changes. A booking keeps its customer, so the points stay with the address
     /// that earned them.
-    /// - Returns: the bookings as they are stored now.
+    /// - Returns: the bookings in their current state.
     func apply(_ changes: [Change]) throws(PostgresError) -> [StoredBooking] {
         let numbers = changes.map(\.booking.number)
         var values = [InputColumn("revision", "bigint", .ints(changes.map(\.revisions.combined)))]
@@ -24,7 +24,7 @@ extension PostgresConnection {
                 """)
     }
 
-    /// - Returns: by request id.
+    /// The revisions of the bookings' fields, by request id.
     func revisions(of requestIDs: [String]) throws(PostgresError) -> [String: Revisions] {
         if requestIDs.isEmpty { return [:] }
         let rows = try run(
@@ -48,8 +48,9 @@ extension PostgresConnection {
     }
 }
 
-/// Release 0.3 stored one revision for its three fields, in the column `revision`. Later releases store the greatest of
-/// the three revisions there, so any other value is from 0.3, and counts for all three fields.
+/// Compatibility with release 0.3, which stored a single revision for its three fields in the column `revision`. Later
+/// releases store the greatest of the three fields' revisions there. Any other value was therefore written by 0.3, and
+/// applies to all three fields.
 extension Revisions {
     fileprivate static let combinedFields = ["passenger_name", "email", "flight_id"]
 

@@ -5,15 +5,16 @@ import CarameloRuntime
 
 /// The fields of one booking that a change or comment sets.
 struct Edit {
-    /// The name under which a comment is stored as a field.
+    /// The field name that represents a booking's comment.
     static let comment = "comment"
-    /// A hash of these fields would confirm a guess of their values, so an erasure deletes the hash too.
+    /// The fields whose hashes an erasure deletes, because a hash would let somebody verify a guess of the value.
     static let personalFields = PassengerField.personal.map(\.name) + [comment]
 
     let delivery: Delivery
     let requestID: String
     let fields: [String]
-    /// The command's id and its decoded contents. The body would not do, because packing adds a time or an id.
+    /// Identifies the command by its message id and decoded contents. The raw body is unsuitable, because a library's
+    /// envelope adds a new time or id whenever the command is sent.
     let identity: String
     var revision: Int?
     var email: String?
@@ -28,7 +29,7 @@ extension Edit {
             identity: delivery.identity(with: JSON.encode(change)), revision: change.revision, email: change.email)
     }
 
-    /// One edit for each booking of a trip's change. Each identity depends on the whole command.
+    /// One edit for each booking of a `trip.change`. Each identity depends on the whole command.
     static func all(of trip: TripChange, in delivery: Delivery) -> [Edit] {
         let contents = String(ContentHash(of: [JSON.encode(trip)]).bits, radix: 16)
         let fields = PassengerDetails(trip.change).fields.map(\.name)
@@ -51,8 +52,8 @@ extension Delivery {
     /// A `uuid` that identifies a command with these contents.
     func deduplicationKey(of contents: [UInt8]) -> PostgresStatement { "md5(\(identity(with: contents))::text)::uuid" }
 
-    /// What a command's key is the hash of: its id and contents, without U+0000, which PostgreSQL refuses. The inbox
-    /// gives a random id to a command without one.
+    /// The string from which a command's deduplication key is computed: the message id and the contents. U+0000 is
+    /// removed, because PostgreSQL refuses it. The inbox assigns a random id to a command that has no id.
     func identity(with contents: [UInt8]) -> String {
         let bytes = Array((message.messageID ?? "").utf8) + [UInt8(ascii: " ")] + contents
         return String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)

@@ -2,33 +2,35 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Keeps a change or comment that is published again from undoing a later command, for 30 days.
+/// Deduplicates changes and comments for 30 days, so that a command which is published again cannot undo a later
+/// command.
 ///
-/// - The table `commands` has the applied changes. Their duplicates are not executed.
-/// - The table `repeatable_commands` has comments and refused changes. Their duplicates are executed, because the reason
-///   for a refusal may be gone. But they keep the position of the first copy, and skip what a later command has set.
+/// - The table `commands` lists the applied changes. Their duplicates are not executed.
+/// - The table `repeatable_commands` lists comments and refused changes. Their duplicates are executed, because the
+///   reason for a refusal may no longer apply. However, a duplicate counts as having arrived with the first copy, and
+///   skips the fields that a later command has set.
 struct EditLog {
     /// One field of one edit.
     private struct Entry {
         let edit: Edit
         let field: String
-        /// The number of the command's first copy; nil if this is the first copy.
+        /// The inbox number of the command's first copy; nil if this is the first copy.
         var arrival: Int?
-        /// Whether a repeatable command could still set this field of the booking.
+        /// Whether `repeatable_commands` lists a command whose duplicate could still set this field of the booking.
         var isContested = false
     }
 
     private var entries: [Entry] = []
-    /// By request id.
+    /// The effects of earlier commands, by request id.
     private var earlier: [String: EarlierEdits] = [:]
 
     init() {}
 
-    /// Looks up edits of different bookings.
+    /// Loads the log for the edits, which must all concern different bookings.
     init(_ edits: [Edit], on connection: isolated PostgresConnection) throws(PostgresError) {
         entries = edits.flatMap { edit in edit.fields.map { Entry(edit: edit, field: $0) } }
         if entries.isEmpty { return }
-        // Release 0.3 stored a hash of the body instead.
+        // Release 0.3 hashed the raw body instead of the decoded contents, so both hashes are looked up.
         let bodies = entries.map { $0.edit.delivery.identity(with: $0.edit.delivery.body) }
         let lookup = connection.enqueue(
             """
@@ -57,7 +59,7 @@ struct EditLog {
     subscript(booking: Booking) -> EarlierEdits { earlier[booking.requestID] ?? EarlierEdits() }
 
     /// Records the edits whose commands are done.
-    /// - Parameter executions: by the commands' numbers.
+    /// - Parameter executions: keyed by command number.
     func store(
         _ executions: [Int: Execution], changes: [Change], _ state: Reservations,
         on connection: isolated PostgresConnection
@@ -82,7 +84,8 @@ struct EditLog {
         insert(repeatable: repeatable, on: connection)
     }
 
-    /// Records that a command has set a field. Where both commands have a revision, the revisions tell the order.
+    /// Marks the earlier repeatable commands for this field as superseded. If both commands have a revision, the
+    /// revisions determine the order instead.
     private func supersedeOthers(by entry: Entry, on connection: isolated PostgresConnection) {
         guard entry.isContested else { return }
         connection.enqueue(

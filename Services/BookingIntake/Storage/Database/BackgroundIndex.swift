@@ -2,14 +2,14 @@ import CarameloConnections
 import CarameloPostgres
 import CarameloRuntime
 
-/// An index of a large table. Building such an index takes long, so an existing database gets it in the background and
-/// not in a migration.
+/// An index on a large table. Building such an index takes a long time, so an existing database gets it from a
+/// background job instead of a migration.
 struct BackgroundIndex: Sendable {
-    /// Its name in logs and metrics.
+    /// The index's name in logs and metrics.
     let title: String
     let name: PostgresStatement
     var table: PostgresStatement = "bookings"
-    /// What follows the table's name.
+    /// The part of `CREATE INDEX` after the table's name.
     let columns: PostgresStatement
 
     /// Finds the bookings of a flight. Until it is built, commands and queries about flights are slow.
@@ -35,7 +35,8 @@ struct BackgroundIndex: Sendable {
         columns: "((\(.formerFlight)), booking_number) WHERE reason = 'flight_cancelled'")
     static let all = [flights, addresses, sales, refunds, numericIDs, rebookings]
 
-    /// For a new database, within its migration. Replicas that start together would deadlock over a concurrent build.
+    /// Creates the index during the migration of a new database. A concurrent build would deadlock if several replicas
+    /// start together.
     var creation: PostgresStatement { "CREATE INDEX \(name) ON \(table) \(columns)" }
 
     /// Selects `indisvalid`, if the index exists.
@@ -48,8 +49,8 @@ struct BackgroundIndex: Sendable {
         """
     }
 
-    /// Only `indisvalid` shows success. Two concurrent builds can deadlock, and `IF NOT EXISTS` then accepts the
-    /// invalid index that is left.
+    /// Builds the index concurrently, and repeats until `indisvalid` is true. A successful statement is not enough: two
+    /// concurrent builds can deadlock, and `IF NOT EXISTS` then accepts the invalid index that remains.
     fileprivate func build(on connection: PostgresConnection) async throws {
         while true {
             // An index is also invalid while another replica builds it.

@@ -1,10 +1,10 @@
 import CarameloPostgres
 
 extension BookingStore {
-    /// Deletes reply addresses after a day, the deduplication keys of commands after 30 days, erasures' progress,
-    /// old refused events, and old holds.
+    /// Deletes the rows whose retention has ended: reply addresses after a day, the deduplication keys of commands
+    /// after 30 days, and the expired rows of erasures, refused events and holds.
     func deleteExpiredRows() async throws {
-        // One statement for all rows could time out. So delete in chunks, oldest bookings first.
+        // A single statement could time out, so the rows are deleted in chunks, starting with the oldest bookings.
         let deleteChunk: PostgresStatement = """
             WITH gone AS (
                 DELETE FROM askers WHERE ctid = ANY(ARRAY(SELECT ctid FROM askers ORDER BY booking_number LIMIT 10000))

@@ -3,7 +3,7 @@ import CarameloPostgres
 import CarameloRuntime
 import Logging
 
-/// The database of booking-intake. Each subject's folder extends it with that subject's statements.
+/// The database of booking-intake. Extensions in the other folders add the statements for each topic.
 ///
 /// All replicas take locks in the same order, so that they don't deadlock: inbox rows, a group, new request ids
 /// (sorted), stored bookings (by number), customers (by address), flights (by id), the holds of publishers (by name).
@@ -11,15 +11,15 @@ import Logging
 struct BookingStore: Sendable {
     let pool: PostgresPool
     let logger: Logger
-    /// Whether other systems get `booking.changed`. Our own services always do.
+    /// Whether listeners receive `booking.changed`. Caramelo's own services always receive it.
     let publishesChanges: Bool
     let sale: SaleSettings
     let highWaterMark = HighWaterMark()
     let locks: LockIsolation
 
     /// - Parameters:
-    ///   - url: libpq's URI.
-    ///   - files: for TLS, unless the URL names others.
+    ///   - url: a libpq connection URI.
+    ///   - files: the TLS files, unless the URI specifies other files.
     init(
         url: String, files: TLSFiles, publishesChanges: Bool = true, sale: SaleSettings = SaleSettings(), logger: Logger
     ) {
@@ -31,7 +31,7 @@ struct BookingStore: Sendable {
     }
 
     /// Runs `body` in one transaction.
-    /// - Parameter lockWait: how long a statement may wait for a lock; `nil` for as long as the statement may take.
+    /// - Parameter lockWait: how long a statement may wait for a lock; with `nil`, only the statement timeout applies.
     /// - Throws: ``DependencyUnavailable`` while the database is unavailable; ``LockTimeout``; otherwise the database's
     ///   error.
     func inTransaction<T: Sendable>(
@@ -88,7 +88,8 @@ struct BookingStore: Sendable {
         }
     }
 
-    /// If the database refuses `body` because it may have gone back in time, begins an epoch and runs `body` again.
+    /// Runs `body`. If `current_epoch()` fails because the database may have lost data, begins a new epoch and runs
+    /// `body` again.
     private func inEpoch<T>(_ body: () async throws -> T) async throws -> T {
         do {
             return try await body()

@@ -1,7 +1,7 @@
 import CarameloPostgres
 
-/// One column of a batch of rows that a statement gets. An array of them generates the lists of names, types and
-/// parameters, so that these can't get out of step.
+/// One column of the rows that are passed to a statement as array parameters. An array of columns generates the SQL
+/// lists of names, types and parameters, which keeps these lists consistent.
 struct InputColumn: Sendable {
     let name: StaticString
     fileprivate let type: StaticString
@@ -16,10 +16,10 @@ struct InputColumn: Sendable {
 }
 
 extension [InputColumn] {
-    /// `a, b`
+    /// The list of names: `a, b`.
     var names: PostgresStatement { list { "\(sql: $0.name)" } }
 
-    /// `r.a, r.b`
+    /// The list of qualified names: `r.a, r.b`.
     var qualifiedNames: PostgresStatement { list { "r.\(sql: $0.name)" } }
 
     /// All rows, as a table named `r`.
@@ -28,7 +28,7 @@ extension [InputColumn] {
         return "unnest(\(arrays)) AS r(\(names))"
     }
 
-    /// The first row, as a table named `r`; nulls if there is none. PostgreSQL is faster without `unnest`.
+    /// The first row as a table named `r`, with nulls if there is no row. This is faster than `unnest`.
     var firstRow: PostgresStatement {
         let values = list { "\(PostgresBinding($0.values.only))::\(sql: $0.type) AS \(sql: $0.name)" }
         return "(SELECT \(values)) AS r"

@@ -2,15 +2,15 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-// The table `installation` has the currency of all stored amounts. Events take their currency from there, not from the
-// settings, so no replica can relabel an amount.
+// The table `installation` stores the currency of all amounts. Events take their currency from this table instead of
+// the settings, so a misconfigured replica cannot publish an amount with the wrong currency.
 
 extension PostgresStatement {
     static let currency: PostgresStatement = "(SELECT currency FROM installation)"
 }
 
 extension PostgresConnection {
-    /// Adapts a database that the same transaction has created.
+    /// Applies the settings to a database that the current transaction has created.
     func setUpInstallation(_ settings: SaleSettings) throws(PostgresError) {
         try run("UPDATE installation SET currency = \(settings.currency.code)")
         // The fares of the samples are in pesos.

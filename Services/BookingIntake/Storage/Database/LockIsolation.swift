@@ -4,15 +4,17 @@ import Logging
 /// Thrown when a statement has waited for a lock for longer than its caller allows. Its transaction is rolled back.
 struct LockTimeout: Error {}
 
-/// Keeps a locked row from delaying the messages that only share a batch with those that need the row.
+/// Isolates the messages that need a locked row, so that they do not delay the other messages in their batch.
 ///
-/// A batch waits for locks for ``usualWait``. After a timeout it is halved until the messages that need the lock are
-/// found. These are remembered, and tried separately when they return, so that the others do not wait again.
+/// A batch waits for locks for up to ``usualWait``. After a timeout, the batch is bisected until the blocked messages
+/// are found. Their keys are remembered, so that these messages are tried separately when they return, and other
+/// messages do not wait again.
 final class LockIsolation: Sendable {
     /// Well above the time for which the transactions of a healthy replica hold their locks.
     static let usualWait = Duration.milliseconds(500)
     private static let shortWait = Duration.milliseconds(5)
-    /// A key stays if another replica handles its messages. Forgetting a key only costs one ``usualWait``.
+    /// Limits the remembered keys, because a key is never removed if another replica handles its messages. Forgetting a
+    /// key costs only one ``usualWait``.
     private static let maxRemembered = 10_000
 
     private let logger: Logger
@@ -20,11 +22,13 @@ final class LockIsolation: Sendable {
 
     init(logger: Logger) { self.logger = logger }
 
+    /// Handles a batch, except for the messages that need a locked row.
     /// - Parameters:
-    ///   - key: names what a message needs, without personal data. Messages with the same key stay together.
-    ///   - handle: gets some of the messages in their order, and how long to wait for a lock. It returns a result for
-    ///     each message. If it throws ``LockTimeout``, it is called again for the same messages.
-    /// - Returns: for each message its result, or `nil` if the message needs a locked row.
+    ///   - key: identifies the rows that a message needs. It is logged, and must not contain personal data. Messages
+    ///     with the same key stay together.
+    ///   - handle: receives a subset of the messages in their original order, and the lock timeout. It returns a result
+    ///     for each message. If it throws ``LockTimeout``, it is called again for the same messages.
+    /// - Returns: the result of each message, or `nil` if the message needs a locked row.
     func run<Message, Result>(
         _ batch: [Message], key: (Message) -> String,
         _ handle: ([Message], Duration) async throws -> [Result?]

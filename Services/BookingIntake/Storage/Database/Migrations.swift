@@ -15,9 +15,10 @@ extension BookingStore {
         Embedded.v22_places_sql, Embedded.v23_failover_sql,
     ]
 
-    /// Brings the database to the newest version, and begins an epoch if one is due.
-    /// Several replicas may start at once.
-    /// - Throws: ``DependencyUnavailable`` also if the database has another currency; ``ServerRequirements/RequirementError``.
+    /// Migrates the database to the newest version, and begins an epoch if necessary. Several replicas may call this at
+    /// once.
+    /// - Throws: ``DependencyUnavailable``, also if the database has another currency, or
+    ///   ``ServerRequirements/RequirementError``.
     func migrate() async throws {
         try await ServerRequirements(of: self).requireForMigration()
         while try await migrateOneStep() {}
@@ -25,19 +26,20 @@ extension BookingStore {
         try await runHeartbeat()
     }
 
-    /// A migration that waits for a backup's lock blocks all bookings, so it times out soon and is retried. But
-    /// PostgreSQL cancels an autovacuum that holds the lock only after `deadlock_timeout`, so it waits a little longer.
+    /// Sets the lock timeout to one second more than `deadlock_timeout`. A migration that waits for a backup's lock
+    /// blocks all bookings, so it must time out soon and be retried. It must outlast `deadlock_timeout`, because only
+    /// then does PostgreSQL cancel an autovacuum that holds the lock.
     private static let limitLockWaits: PostgresStatement = """
         SELECT set_config('lock_timeout', (setting::bigint + 1000)::text, true) FROM pg_settings
         WHERE name = 'deadlock_timeout'
         """
 
-    /// Applies all migrations to a new database, or the next one to a database in use. Holding the locks of several
-    /// migrations would block the running replicas for longer, and could deadlock with them.
+    /// Applies all migrations to a new database, or only the next migration to a database in use. Holding the locks of
+    /// several migrations would block the running replicas for longer, and could deadlock with them.
     /// - Returns: whether migrations remain.
     private func migrateOneStep() async throws -> Bool {
         try await inTransaction { connection throws(PostgresError) in
-            // One replica at a time. The number is arbitrary.
+            // The lock lets only one replica migrate at a time. Its key is arbitrary.
             try connection.run("SELECT pg_advisory_xact_lock(7236180941)")
             try connection.run(Self.limitLockWaits)
             try connection.execute(

@@ -1,7 +1,8 @@
 import CarameloPostgres
 import CarameloRuntime
 
-/// What booking-intake assumes about its database, and how an operator corrects each deviation.
+/// Checks the encoding, isolation level and permissions that booking-intake requires of its database. Each message
+/// tells the operator how to correct the problem.
 struct ServerRequirements: Sendable {
     struct RequirementError: Error, CustomStringConvertible {
         let description: String
@@ -31,7 +32,8 @@ struct ServerRequirements: Sendable {
         isNew = try row.bool("is_new")
     }
 
-    /// A database that is in use stays usable with any encoding, and only causes a warning.
+    /// Checks the requirements for a migration. An unsuitable encoding is an error only for a new database; for a
+    /// database in use it causes a warning.
     /// - Throws: ``RequirementError`` if the schema cannot or should not be created.
     func requireForMigration() throws(RequirementError) {
         guard mayCreateTables else {
@@ -42,15 +44,15 @@ struct ServerRequirements: Sendable {
         if isNew, let encodingProblem { throw RequirementError(description: encodingProblem) }
     }
 
-    /// SQL_ASCII converts nothing, so it also stores any text.
+    /// Nil if the encoding can store any text. That includes SQL_ASCII, which performs no conversion.
     var encodingProblem: String? {
         if ["UTF8", "SQL_ASCII"].contains(encoding) { return nil }
         return
             "the database's encoding is \(encoding), which cannot store every name: use a database with ENCODING 'UTF8'"
     }
 
-    /// Behind a pooler, sessions are shared, and so statements outside of a transaction block have the server's
-    /// default.
+    /// Nil if the isolation level is suitable. Behind a pooler, sessions are shared, so statements outside of a
+    /// transaction block run with the server's default level.
     var isolationProblem: String? {
         if isolation.hasPrefix("read ") { return nil }
         return

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloPostgres
 
-// Times travel to and from PostgreSQL as milliseconds since 1970. A selected time is named `…_ms`: under its column's
-// own name, ORDER BY would sort by the expression and could not use an index.
+// Times are exchanged with PostgreSQL as milliseconds since 1970. A selected time gets an alias that ends in `_ms`. If
+// the alias were the column's own name, ORDER BY would sort by the expression and could not use an index.
 
 extension PostgresRow {
     /// The time in a column of milliseconds.
@@ -40,7 +40,7 @@ extension PostgresStatement.StringInterpolation {
         appendInterpolation("(date_part('epoch', \(time)) * 1000)::bigint" as PostgresStatement)
     }
 
-    /// The database's time, whole seconds ago.
+    /// The database's current time minus `age`, which is truncated to whole seconds.
     mutating func appendInterpolation(ago age: Duration) {
         let seconds = Int(age.components.seconds)
         appendInterpolation("now() - \(seconds)::int * interval '1 second'" as PostgresStatement)

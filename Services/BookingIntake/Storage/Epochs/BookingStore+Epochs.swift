@@ -3,8 +3,9 @@ import CarameloPostgres
 import CarameloRuntime
 import Logging
 
-// A database that has gone back in time would give out booking numbers and event ids again. So whenever that may have
-// happened an epoch begins: numbers are skipped, and new events get other ids. See docs/internals/epochs.md.
+// A database that was restored to an earlier state would reuse booking numbers and event ids. Whenever that may have
+// happened, a new epoch begins: booking numbers are skipped, and new events get different ids. See
+// docs/internals/epochs.md.
 
 extension PostgresStatement {
     /// The epoch of a new event. It is computed once for a statement.
@@ -21,8 +22,8 @@ private struct RestoreInProgress: Error, CustomStringConvertible {
 }
 
 extension BookingStore {
-    /// Begins an epoch, unless none is needed or another replica has done so.
-    /// - Parameter lostSince: begins one in any case, for a loss of all that happened after this time.
+    /// Begins an epoch, unless none is needed or another replica has already begun it.
+    /// - Parameter lostSince: forces a new epoch, on the assumption that all data after this time is lost.
     func beginEpoch(lostSince: Timestamp? = nil) async throws {
         let mark = highWaterMark.snapshot
         let (isFullyRestored, begun) = try await inTransaction { connection throws(PostgresError) -> (Bool, Epoch?) in
@@ -52,7 +53,7 @@ extension BookingStore {
 }
 
 extension PostgresConnection {
-    /// The greatest `change` is that of a 32-bit column.
+    /// Keeps the column `change` within its 32 bits.
     private static let maxSkippedChanges = 2_000_000_000
 
     fileprivate func store(_ epoch: Epoch, after state: DatabaseState) throws(PostgresError) {

@@ -3,10 +3,12 @@ import CarameloPostgres
 import CarameloRuntime
 import Logging
 
-// The heartbeat tells a restored database until when it is complete, and a replica whether the database has gone back.
+// The heartbeat is a counter and a time that the replicas update every second. After a restore, the time shows up to
+// when the data is complete. A counter that has decreased shows a replica that the database has lost data.
 
 extension BookingStore {
-    /// Writes a heartbeat unless another replica just has, and compares the database with what this process has seen.
+    /// Writes a heartbeat, unless another replica has just done so. Then compares the database with this process's
+    /// ``HighWaterMark``, and begins an epoch if data is missing.
     func runHeartbeat() async throws {
         let before = highWaterMark.snapshot
         let (epoch, beat) = try await writeHeartbeat()
@@ -32,7 +34,8 @@ extension BookingStore {
         return (try row.int("epoch"), try row.int("beat"))
     }
 
-    /// The replica that has begun an epoch may have seen less than this one. Then the loss is noted now.
+    /// Checks an epoch that another replica has begun. That replica may have seen less data than this process, and so
+    /// missed a loss. In that case the loss is recorded now.
     private func compare(_ mark: HighWaterMark.Snapshot) async throws {
         let booking = PostgresBinding(.int(mark.booking))
         let rows = try await run(

@@ -1,25 +1,30 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The database, compared with its table `lineage` and with what this process remembers.
+/// The evidence for whether the database needs a new epoch. It compares the server with the table `lineage`, and the
+/// data with this process's ``HighWaterMark``.
 struct DatabaseState {
     let now: Timestamp
-    /// The time of its last heartbeat or booking.
+    /// The time of the last heartbeat or booking, up to which the data is known to be complete.
     let completeUntil: Timestamp
     let beat: Int
-    /// The latest row of `epochs`; 0 for none.
+    /// The id of the latest epoch; 0 if there is none.
     let epoch: Int
-    /// The highest booking number that it has given out.
+    /// The highest booking number that the database has issued.
     let lastNumber: Int
-    /// Whether it lacks something that this process has seen.
+    /// Whether the database lacks data that this process has seen.
     let hasLostData: Bool
+    /// Whether the server's start time is the time in `lineage`.
     private let isSameRun: Bool
+    /// Whether the table `lineage` still has the same data file, which changes when a dump is loaded.
     private let isSameFile: Bool
+    /// Whether the server's timeline and system identifier are unchanged.
     private let isSameHistory: Bool
     private let wasSeenRecently: Bool
 
     /// Locks `lineage`, so that one replica at a time begins an epoch.
-    /// - Returns: nil while a dump is being loaded. Its keys come after all rows and sequences.
+    /// - Returns: nil while a dump is being loaded. That is detected by missing primary keys, which a dump creates
+    ///   after all rows and sequences.
     init?(_ mark: HighWaterMark.Snapshot, on connection: isolated PostgresConnection) throws(PostgresError) {
         try connection.run("SELECT 1 FROM lineage FOR UPDATE")
         let booking = PostgresBinding(.int(mark.booking))
@@ -49,12 +54,13 @@ struct DatabaseState {
         isSameHistory = try row.bool("is_same_history")
         wasSeenRecently = mark.isFresh
         let lacksBooking = try row.bool("lacks_booking")
-        // If another replica has begun an epoch since, the next heartbeat compares the memory with that.
+        // If another replica has begun an epoch since, the next heartbeat compares the high-water mark with that epoch
+        // instead.
         let isComparable = epoch <= mark.epoch || !isSameRun || !isSameFile
         hasLostData = isComparable && (lacksBooking || beat < mark.beat || epoch < mark.epoch)
     }
 
-    /// Why an epoch must begin; nil if none must.
+    /// The reason for a new epoch; nil if no epoch is needed.
     var cause: EpochCause? {
         if !isSameFile { return .copy }
         if !isSameRun, !isSameHistory { return .failover }

@@ -1,11 +1,12 @@
 import CarameloContract
 import Logging
 
-/// A new epoch. Nothing of a lost history is left to count on from, so its values come from the clock.
+/// The initial values of a new epoch. The lost data cannot show which numbers were used, so the values are derived from
+/// the elapsed time.
 struct Epoch: Sendable {
     let id: Int
     let cause: EpochCause
-    /// Whether something is known to be missing.
+    /// Whether data is known to be missing.
     let isLoss: Bool
     let completeUntil: Timestamp
     let firstNumber: Int
@@ -17,12 +18,12 @@ struct Epoch: Sendable {
         id = max(Int(state.now.milliseconds), state.epoch + 1, mark.epoch + 1)
         isLoss = state.hasLostData || lostSince != nil
         completeUntil = lostSince ?? state.completeUntil
-        // This process's clock counts too, since that of another server may be behind.
+        // The time is also measured with this process's clock, because a replacement server's clock may be behind.
         let millisecondsSinceSeen = Int((mark.age ?? .zero) / Duration.milliseconds(1))
         let unknownMilliseconds = max(Int(state.now.milliseconds - completeUntil.milliseconds), millisecondsSinceSeen)
         firstNumber =
             max(state.lastNumber, mark.booking ?? 0) + cause.skippedNumbers(inMilliseconds: unknownMilliseconds) + 1
-        // Higher than any beat that another replica remembers.
+        // The first heartbeat must exceed every heartbeat that another replica may have seen.
         firstBeat = max(state.beat, mark.beat) + unknownMilliseconds / 100 + 1
         skippedChanges = cause.skippedChanges(inMilliseconds: unknownMilliseconds)
     }

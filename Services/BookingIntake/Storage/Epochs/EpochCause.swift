@@ -1,30 +1,34 @@
-/// Why an epoch began, as in `epochs.cause`. It decides how many booking numbers are skipped.
+/// The reason for an epoch, as stored in `epochs.cause`. It determines how many booking numbers are skipped.
 enum EpochCause: String {
-    /// The server was restarted, and a replica that saw it just before misses nothing. Event ids stay as they are.
+    /// The server was restarted, and a replica that was connected shortly before finds no data missing. Event ids do
+    /// not change.
     case interruption
-    /// The server was restarted, and nobody can vouch for it. A restored snapshot of its disk looks the same.
+    /// The server was restarted, and no replica was connected shortly before. A restored disk snapshot would look the
+    /// same.
     case restart
-    /// Another timeline or cluster: a promoted standby, or point-in-time recovery.
+    /// The timeline or cluster has changed, because a standby was promoted or a point-in-time recovery was performed.
     case failover
-    /// The tables are in other files: a dump was loaded.
+    /// The tables have new data files, as after loading a dump.
     case copy
-    /// A replica or an operator knows of a loss that the server shows no sign of.
+    /// A replica or an operator knows of a loss, although the server appears unchanged.
     case loss
 
-    /// The most booking numbers a second, on average, that a lost history may have used.
+    /// The highest average rate, in booking numbers per second, that is assumed for the lost period.
     private static let fullRate = 20_000
-    /// The same, after the first minute of a restart. At the full rate, a night's rest would add ten digits.
+    /// The rate that is assumed for a restart after the first minute. At the full rate, a server that was off for a
+    /// night would get ten-digit booking numbers.
     private static let idleRate = 200
-    /// A replica's knowledge is as old as its last heartbeat.
+    /// The longest period that a connected replica may have missed, which is the age of its last heartbeat.
     private static let maxUnseenMilliseconds = 2_000
     private static let numbersPerChange = 2_000
 
-    /// Whether another copy of the database has taken the place of the one before.
+    /// Whether another copy of the database has replaced the previous database.
     var isReplacement: Bool { self == .failover || self == .copy }
 
-    /// How many booking numbers may have been given out in a time of which the database knows nothing.
+    /// How many booking numbers may have been issued in a period of which the database has no record.
     ///
-    /// It is not rounded. So a second restore of the same backup skips more than the first, and what followed that.
+    /// The result is not rounded, so a second restore of the same backup skips more numbers than the first restore
+    /// skipped and issued.
     func skippedNumbers(inMilliseconds unknownMilliseconds: Int) -> Int {
         let time = max(unknownMilliseconds, 1_000)
         switch self {
@@ -34,7 +38,7 @@ enum EpochCause: String {
         }
     }
 
-    /// The same for the changes of one booking.
+    /// How many change numbers one booking may have used in that period.
     func skippedChanges(inMilliseconds unknownMilliseconds: Int) -> Int {
         self == .interruption ? 0 : skippedNumbers(inMilliseconds: unknownMilliseconds) / Self.numbersPerChange
     }

@@ -1,31 +1,33 @@
 import CarameloLocking
 
-/// What this process has seen in the database. If the database lacks any of it, it has gone back in time.
+/// The latest epoch, heartbeat and booking number that this process has seen in the database. If the database lacks any
+/// of them, it has been restored to an earlier state.
 final class HighWaterMark: Sendable {
     struct Snapshot: Sendable {
-        /// The latest row of `epochs`; 0 for none.
+        /// The id of the latest epoch; 0 if there is none.
         var epoch = 0
         var beat = 0
-        /// When it read that heartbeat; nil before the first.
+        /// When the heartbeat was read; nil before the first heartbeat.
         var readAt: ContinuousClock.Instant?
-        /// The highest number of a booking that it has stored.
+        /// The highest booking number that this process has stored.
         var booking: Int?
 
-        /// How long ago it last saw the database; nil if it never has.
+        /// The time since the heartbeat was read; nil before the first heartbeat.
         var age: Duration? { readAt.map { .now - $0 } }
 
-        /// Whether it saw the database so lately that nobody can have worked with another copy meanwhile.
+        /// Whether the heartbeat is so recent that no other copy of the database can have been used meanwhile.
         var isFresh: Bool { age.map { $0 < .seconds(60) } ?? false }
     }
 
     private let state = Locked(Snapshot())
 
-    /// Read it before the database, or a booking that was stored in between would seem lost.
+    /// Read this before querying the database. Otherwise a booking that is stored between the two reads would appear to
+    /// be lost.
     var snapshot: Snapshot { state.withLock { $0 } }
 
     func record(booking number: Int) { state.withLock { $0.booking = max($0.booking ?? 0, number) } }
 
-    /// Once an epoch has begun, what was missing before it must not count again.
+    /// Records a heartbeat. A new epoch clears the booking number, so that the same loss is not detected again.
     func record(epoch: Int, beat: Int) {
         state.withLock { mark in
             mark = Snapshot(

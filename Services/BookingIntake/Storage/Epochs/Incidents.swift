@@ -2,14 +2,14 @@ import CarameloContract
 import CarameloPostgres
 import Metrics
 
-/// The latest epochs that an operator must know of.
+/// The latest data loss and the latest replacement of the database, which are reported to operators.
 struct Incidents: Sendable {
     struct Incident: Sendable {
         let noticedAt: Timestamp
         let completeUntil: Timestamp
     }
 
-    /// The latest that is known to have lost something.
+    /// The latest epoch in which data is known to have been lost.
     let loss: Incident?
     /// The latest restore or failover, with or without a known loss.
     let replacement: Incident?
@@ -28,7 +28,7 @@ struct Incidents: Sendable {
         return ServiceHealth.Loss(from: loss.completeUntil, to: loss.noticedAt)
     }
 
-    /// The remark about PostgreSQL in `bookings health`.
+    /// The note about PostgreSQL that `bookings health` shows; nil without a recent incident.
     func healthNote(at now: Timestamp) -> String? {
         if let loss = recentLoss(at: now) {
             return "it went back in time: data from \(loss.from) to \(loss.to) is missing"

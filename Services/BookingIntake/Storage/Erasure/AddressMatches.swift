@@ -1,22 +1,26 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Where an address is stored in a range of bookings.
+/// The bookings within a range of numbers that contain an e-mail address, classified by how an erasure treats them.
 struct AddressMatches {
-    /// The decided bookings whose present address it is, and the bookings that they have replaced.
+    /// The decided bookings that currently have the address, and the bookings that they have replaced. All personal
+    /// data is erased.
     var current: [StoredBooking] = []
-    /// The bookings that had it before a change. They are somebody else's.
+    /// The bookings that had the address before a change. They belong to another person, so only the former address is
+    /// erased.
     var former: [StoredBooking] = []
+    /// The pending bookings with the address, which cannot be erased yet.
     var pending: [StoredBooking] = []
-    /// Anybody's bookings that a release up to 0.3 has emptied. It left their hashes.
+    /// The bookings of any person that a release up to 0.3 erased without removing their hashes.
     var partlyErased: [StoredBooking] = []
-    /// The address in each letter case in which it is stored.
+    /// The address in each combination of upper and lower case in which it is stored.
     var caseVariants: [String] = []
 }
 
 extension PostgresConnection {
 
-    /// - Parameter isLocking: whether to lock the groups that are found, and then the bookings.
+    /// Finds the address in the bookings whose numbers are greater than `start` and at most `end`.
+    /// - Parameter isLocking: whether to lock the matching groups, and then the bookings.
     func matches(
         of address: ErasedAddress, after start: Int, upTo end: Int, isLocking: Bool
     ) throws(PostgresError) -> AddressMatches {
@@ -33,7 +37,8 @@ extension PostgresConnection {
         var matches = AddressMatches(caseVariants: caseVariants.map(\.text))
         let found = try matchingBookings(
             Array(numbers.union(partlyErased)) + predecessors(of: numbers), isLocking: isLocking)
-        // A replacement has a higher number than the booking that it replaces.
+        // A replacement has a higher number than the booking that it replaces, so one pass in reverse order follows
+        // each chain of exchanges.
         var idsToErase: Set<String?> = []
         for booking in found.reversed() where booking.status != .pending {
             if address.matches(booking.email) || idsToErase.contains(booking.replacedBy) {
@@ -58,7 +63,7 @@ extension PostgresConnection {
         return matches
     }
 
-    /// The numbers of the bookings that these bookings were requested to replace, directly or not.
+    /// The numbers of the bookings that these bookings were requested to replace, directly or indirectly.
     private func predecessors(of numbers: Set<Int>) throws(PostgresError) -> [Int] {
         if numbers.isEmpty { return [] }
         return try run(
@@ -84,7 +89,7 @@ extension PostgresConnection {
         return try bookings(where: "\(found) ORDER BY number FOR UPDATE")
     }
 
-    /// Selects the present and former addresses of the bookings that may have this one.
+    /// Selects the current and former addresses of the bookings that may contain the address.
     private static func candidates(for address: ErasedAddress, after start: Int, upTo end: Int) -> PostgresStatement {
         let first = PostgresBinding(.int(start + 1))
         let last = PostgresBinding(.int(end))

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The statements that remove a person's data. Their groups and bookings are locked.
+/// The statements that remove a person's data. The caller has locked the affected groups and bookings.
 extension PostgresConnection {
     func erase(_ matches: AddressMatches, by author: String) throws(PostgresError) {
         try removePersonalData(from: matches.current, by: author)
@@ -11,7 +11,7 @@ extension PostgresConnection {
     }
 
     /// Removes the personal fields of bookings, including their former values.
-    /// - Parameter author: `nil` if an earlier release has erased them.
+    /// - Parameter author: `nil` if an earlier release has already erased the bookings.
     private func removePersonalData(from bookings: [StoredBooking], by author: String?) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
@@ -29,7 +29,7 @@ extension PostgresConnection {
             WHERE booking_number = ANY(\(numbers)::bigint[])
             """)
         try run("DELETE FROM comments WHERE booking_number = ANY(\(numbers)::bigint[])")
-        // No repeated change can undo anything: an erased booking refuses names and addresses.
+        // Deduplication keys are no longer needed, because an erased booking refuses new names and addresses.
         try run("DELETE FROM commands WHERE request_id = ANY(\(bookings.map(\.requestID))::text[])")
         try run(
             """
@@ -44,8 +44,8 @@ extension PostgresConnection {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
         let erased: PostgresStatement = "ANY(\(PostgresBinding(.texts(caseVariants)))::text[])"
-        // The points go with the address that earned them. So the booking gets no customer: otherwise its cancellation
-        // would take them from the present address, which never had them.
+        // The points are deleted with the address that earned them, so the booking is left without a customer.
+        // Otherwise its cancellation would deduct the points from the current address, which never received them.
         let rows = try run(
             """
             UPDATE bookings SET customer = CASE WHEN customer = \(erased) THEN '' ELSE customer END,
@@ -72,10 +72,11 @@ extension PostgresConnection {
         try run("UPDATE groups SET \(erased) WHERE group_id = ANY(\(bookings.map(\.groupID))::text[])")
     }
 
-    /// Takes emptied bookings out of their customers' rows, and deletes the customers who have no other booking. A
-    /// booking's customer is the address with which it was requested, so this may be somebody else.
+    /// Removes erased bookings from their customers' rows, and deletes the customers who have no other booking. A
+    /// booking's customer is the address with which it was requested, which may differ from the erased address.
     ///
-    /// A booking that still counts leaves a 0 in `latest`. So a later erasure can tell when none is left.
+    /// A confirmed booking still counts in `customers.bookings`, and is replaced by a 0 in `latest`. A later erasure
+    /// can then tell that only erased bookings remain.
     private func detachFromCustomers(_ bookings: [StoredBooking]) throws(PostgresError) {
         let earning = bookings.filter { $0.status != .rejected }
         if earning.isEmpty { return }

@@ -1,6 +1,7 @@
 import CarameloPostgres
 
-/// The address of `customer.forget`. Addresses are compared in lower case, and then by bytes.
+/// Matches the e-mail address of a `customer.forget` against stored addresses. Both are converted to lower case, and
+/// then compared byte by byte.
 ///
 /// PostgreSQL's `lower` depends on the database's locale. So SQL only selects candidates, and ``matches(_:)`` decides.
 struct ErasedAddress {
@@ -17,7 +18,7 @@ struct ErasedAddress {
 
     func matches(_ email: String?) -> Bool { email?.lowercased().utf8.elementsEqual(key.utf8) ?? false }
 
-    /// A condition that holds for every spelling of the address, and for few other texts.
+    /// An SQL condition that is true for the address in any letter case, and for few other strings.
     func mayMatch(_ text: PostgresStatement) -> PostgresStatement {
         let lower: PostgresStatement = "lower((\(text)) COLLATE \"C\")"
         return """
@@ -26,8 +27,8 @@ struct ErasedAddress {
             """
     }
 
-    /// For LIKE: `%` stands for whatever may be the lower case of a letter outside ASCII. That includes k (of the
-    /// Kelvin sign) and i (of İ), and covers the characters that LIKE would interpret.
+    /// A LIKE pattern in which `%` replaces each character that could be the lower case of a non-ASCII letter. That
+    /// includes k (from the Kelvin sign) and i (from İ). LIKE's special characters are replaced too.
     private static func pattern(for key: String) -> String {
         var pattern = ""
         for scalar in key.unicodeScalars {

@@ -2,14 +2,15 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// How far a `customer.forget` has come, and what it has found.
+/// The progress and findings of a `customer.forget`, stored as JSON between its steps.
 ///
-/// A sender publishes the command again until it has a reply. All these copies share one row of the table `erasures`,
+/// A sender publishes the command repeatedly until it gets a reply. All copies share one row of the table `erasures`,
 /// so the bookings are scanned once, and each copy gets the same reply.
 struct ErasureProgress: Codable {
-    /// Request ids without duplicates.
+    /// A bounded list of distinct request ids.
     struct List: Codable {
-        /// More than dead-letter's reply takes, so that it sees what to report as cut. Two lists fit into a message.
+        /// Exceeds the number of ids in dead-letter's reply, so that dead-letter can tell when the list is truncated.
+        /// Two full lists still fit into a message.
         private static let limit = 250
 
         private(set) var ids: [String] = []
@@ -19,24 +20,29 @@ struct ErasureProgress: Codable {
         }
     }
 
-    /// The key of its row in `forgotten`. That row stays, so its key must say nothing of the address.
+    /// The key of the erasure's audit record in the table `forgotten`. That row is permanent, so the key must not be
+    /// derived from the address.
     var record = MessageID.random()
-    /// The number of the last command in the inbox that is scanned; `nil` when all are.
+    /// The number of the last inbox command that has been scanned; `nil` when the inbox is done.
     var lastCommand: Int? = 0
     /// The number of the last booking that is scanned.
     var lastBooking = 0
-    /// How many bookings are emptied.
+    /// The number of erased bookings.
     var bookings = 0
+    /// The erased bookings that are confirmed for a future flight.
     var upcoming = List()
+    /// The bookings that could not be erased, because they are not decided yet.
     var pending = List()
-    /// The request ids of the latest emptied bookings. Like ``isFinished`` it is absent in the rows of 0.4.
+    /// The request ids of the most recent erased bookings. This property and ``isFinished`` are optional, because
+    /// release 0.4 did not store them.
     private(set) var emptied: [String]?
     var isFinished: Bool?
 
-    /// The room for ``emptied`` in a message with both other lists and the ignored fields.
+    /// The space that remains for ``emptied`` in a message with both other lists and the ignored fields.
     private static let maxEmptiedBytes = 21_000
 
-    /// Counts emptied bookings. The latest are the most likely to have dead letters, so their ids are kept.
+    /// Counts erased bookings. Only the most recent ids are kept, because these bookings are the most likely to have
+    /// dead letters.
     mutating func add(emptied ids: [String]) {
         bookings += ids.count
         var kept = ((emptied ?? []) + ids)[...]
@@ -54,7 +60,8 @@ extension PostgresConnection {
         return stored ?? ErasureProgress()
     }
 
-    /// The row of a preview ends with its last copy. That of an erasure stays for a sender who has missed the reply.
+    /// Stores the progress. The row of a finished preview is deleted when no copy of the command remains in the inbox.
+    /// The row of a real erasure is kept for a sender that has missed the reply.
     func store(_ progress: ErasureProgress, of received: Received<CustomerForget>) throws(PostgresError) {
         if progress.isFinished == true, received.isPreview, try !hasCopy(ofCommand: received.delivery.id) {
             try run("DELETE FROM erasures WHERE command = \(received.key)")

@@ -1,7 +1,8 @@
 import CarameloPostgres
 
-/// Erasure in the events that still have to be published. Listeners need every outcome, change and cancellation, so
-/// these events are edited. Only events about the customer are deleted: `customer.registered` and `loyalty.awarded`.
+/// Erases personal data from events that are still waiting to be published. Outcomes, changes and cancellations are
+/// edited, because listeners need all of them. Only the events about the customer are deleted: `customer.registered`
+/// and `loyalty.awarded`.
 extension PostgresConnection {
     private static let eventColumns: [(table: PostgresStatement, column: PostgresStatement)] = [
         ("booking_changes", "event"), ("refused_events", "body"),
@@ -22,7 +23,7 @@ extension PostgresConnection {
         }
     }
 
-    /// Removes a former address. Where an event needs an address, the event gets the booking's present address.
+    /// Removes a former address. Where an event needs an address, the event gets the booking's current address instead.
     func remove(_ caseVariants: [String], fromEventsOf numbers: [Int]) throws(PostgresError) {
         let ofBookings: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
         let erased: PostgresStatement = "ANY(\(caseVariants)::text[])"

@@ -3,7 +3,7 @@ import CarameloPostgres
 
 // The audit log is the table `changes`. It records who changed which fare or flight.
 
-/// What an entry of the audit log is about.
+/// The destination or flight to which an entry of the audit log refers.
 enum AuditSubject {
     case destination(String)
     case flight(String)

@@ -3,7 +3,7 @@ import CarameloPostgres
 
 extension PostgresConnection {
     /// Cancels a flight and the confirmed bookings that remain on it.
-    /// - Returns: the bookings as they are stored now.
+    /// - Returns: the bookings in their current state.
     func cancel(
         flight: StoredKey, with confirmed: [StoredBooking], by author: String
     ) throws(PostgresError) -> [StoredBooking] {
@@ -15,7 +15,8 @@ extension PostgresConnection {
         return cancelled
     }
 
-    /// Moves bookings to another flight. A pending booking gets no event, but `moved_from` in its confirmation.
+    /// Moves bookings to another flight. A pending booking gets no `booking.changed`; its confirmation contains
+    /// `moved_from` instead.
     func move(
         _ moving: [Booking], to target: StoredKey, from former: Timestamp, by author: String
     ) throws(PostgresError) -> [BookingChanged] {

@@ -15,8 +15,9 @@ extension PostgresConnection {
             if try row.bool("has_holds") { withHolds.append(flight.stored.flightID) }
         }
         if withHolds.isEmpty { return flights }
-        // The count needs a snapshot and a time from after the wait for the locks. Otherwise it could miss a new hold,
-        // or accept a hold whose seats the previous transaction has sold as expired.
+        // The holds are counted in a second statement, whose snapshot and time are taken after the locks were acquired.
+        // Otherwise the count could miss a new hold, or include a hold that the previous transaction treated as expired
+        // and whose seats it has sold.
         let now: PostgresStatement = "date_trunc('milliseconds', statement_timestamp())"
         let rows = try run(
             """

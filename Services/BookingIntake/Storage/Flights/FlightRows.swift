@@ -2,8 +2,9 @@ import CarameloContract
 import CarameloPostgres
 
 extension SeatedFlight {
-    /// The held seats of a flight `f`. A flight without recent holds needs no lookup. The time must follow the
-    /// statement's snapshot, or a hold that has just expired could be counted beside the booking that took its seat.
+    /// The number of held seats on a flight `f`. The lookup is skipped if all holds of the flight have expired.
+    /// `clock_timestamp()` is used because the time must be later than the statement's snapshot. Otherwise a hold that
+    /// has just expired could be counted in addition to the booking that took its seat.
     static let heldSeats: PostgresStatement =
         "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, clock_timestamp()) ELSE 0 END"
 

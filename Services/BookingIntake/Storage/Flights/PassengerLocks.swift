@@ -10,8 +10,9 @@ extension PostgresConnection {
         while true {
             _ = try seated(on: id, lock: "FOR UPDATE")
             let flights = try lockFlights(Set([id] + others))
-            // More bookings may have got a seat meanwhile. A transaction that has locked one of them may be waiting
-            // for the flight, so waiting for it would deadlock. If any row is skipped, release all locks and retry.
+            // More bookings may have received a seat meanwhile. A transaction that has locked such a booking may be
+            // waiting for the flight, so waiting for that booking would deadlock. If any row is skipped, all locks are
+            // released and acquired again.
             let locked = try seated(on: id, lock: "FOR UPDATE SKIP LOCKED")
             if try locked.rowCount == seated(on: id, lock: "").rowCount { return (locked.bookings, flights) }
             try execute(script: "ROLLBACK TO SAVEPOINT unlocked")
@@ -24,7 +25,8 @@ extension PostgresConnection {
             where: "flight_id = \(flight.text) AND status IN ('pending', 'confirmed') ORDER BY number \(lock)")
     }
 
-    /// - Returns: the bookings, and the number of booking and customer rows together.
+    /// Selects the flight's passengers and their customers with a locking clause.
+    /// - Returns: the bookings, and the total number of booking and customer rows.
     private func seated(
         on flight: StoredKey, lock: PostgresStatement
     ) throws(PostgresError) -> (bookings: [StoredBooking], rowCount: Int) {

@@ -6,8 +6,8 @@ extension PostgresConnection {
         SeatInventory(try lockFlights(Set(ids.map(StoredKey.init))))
     }
 
-    /// Queues the update of the counts. If the commit follows, a flight on which seats were only freed is locked for no
-    /// round trip at all.
+    /// Queues the update of `seats_taken`. Flights on which seats were only freed are not locked until now. If the
+    /// commit follows directly, their locks are therefore never held during a round trip.
     func store(_ seats: SeatInventory) {
         if seats.taken.isEmpty { return }
         let ids = PostgresBinding(.texts(seats.taken.map(\.key.text)))

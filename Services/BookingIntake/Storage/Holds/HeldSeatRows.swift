@@ -4,7 +4,8 @@ import Logging
 import Metrics
 
 extension PostgresConnection {
-    /// The valid holds among those that new bookings name. Their flights are locked, so no other transaction changes them.
+    /// Loads the holds that new bookings name, and omits expired holds. The flights are locked, so no other transaction
+    /// can change these holds.
     func heldSeats(_ named: [HeldSeats.Key], on flights: SeatInventory) throws(PostgresError) -> [HeldSeats.Key:
         HeldSeats]
     {
@@ -19,7 +20,7 @@ extension PostgresConnection {
             """)
         for row in rows {
             let key = HeldSeats.Key(hold: try HoldKey(row), flight: StoredKey(try row.string("flight_id")))
-            // A hold is valid exactly if its flight counts its seats as held.
+            // Expiry is checked against the time at which the flight's held seats were counted, so that both agree.
             guard let now = flights[key.flight.text]?.heldAt, try row.time("expires_ms") > now else { continue }
             holds[key] = HeldSeats(
                 fare: try FareAmounts(row), departsAt: try row.optionalTime("departs_ms"), seats: try row.int("seats"))
@@ -27,8 +28,9 @@ extension PostgresConnection {
         return holds
     }
 
-    /// Counts and logs the requests whose publishers have no such hold. The usual cause is a request without `user_id`,
-    /// which otherwise goes unnoticed until the request is refused the last seat by its own hold.
+    /// Counts and logs the requests that name a hold which their publisher does not have. The usual cause is a missing
+    /// `user_id`. That mistake would otherwise go unnoticed until the sender's own hold makes a request fail with
+    /// `flight_full`.
     func reportUnknown(holds invalid: [HoldKey], to logger: Logger) throws(PostgresError) {
         if invalid.isEmpty { return }
         let known = try holds(invalid)

@@ -13,13 +13,14 @@ extension Hold {
 }
 
 extension PostgresConnection {
-    /// Lets one transaction at a time add holds for a publisher. That protects the publisher's ids and its limit.
-    /// - Parameter publishers: sorted.
+    /// Takes an advisory lock for each publisher, which serializes the transactions that add its holds. This protects
+    /// the uniqueness of hold ids and the limit on held seats.
+    /// - Parameter publishers: must be sorted, to avoid deadlocks.
     func lockHolds(of publishers: [String]) throws(PostgresError) {
         try run("SELECT pg_advisory_xact_lock(hashtextextended(name, 2)) FROM unnest(\(publishers)::text[]) AS name")
     }
 
-    /// Locks the flights and the publishers of holds, and reads what the decisions need.
+    /// Locks the flights and the publishers of holds, and loads the data that ``HoldBatch`` needs.
     func lock(_ commands: [(key: HoldKey, hold: SeatHold)], _ settings: SaleSettings) throws(PostgresError) -> HoldBatch
     {
         let publishers = Set(commands.map(\.key.publisher)).sorted()
@@ -61,7 +62,7 @@ extension PostgresConnection {
         return (seats, try rows[0].time("now_ms"))
     }
 
-    /// Stores new holds and their seats. Their flights and publishers are locked.
+    /// Stores new holds and their seats. The caller has locked their flights and publishers.
     func insert(holds: [Hold]) throws(PostgresError) {
         if holds.isEmpty { return }
         let replies: [InputColumn] = [
@@ -98,7 +99,8 @@ extension PostgresConnection {
             """)
     }
 
-    /// Stores a refusal for each unknown hold, in case its release has overtaken its command.
+    /// Stores a refusal for each unknown hold that is being released, in case the `seats.release` has overtaken its
+    /// `seats.hold`.
     func refuseUnknown(holds keys: [HoldKey]) throws(PostgresError) {
         try lockHolds(of: Set(keys.map(\.publisher)).sorted())
         let refusal = CommandReply.failed(.requestIDReused, "this hold_id has been released")
@@ -107,7 +109,8 @@ extension PostgresConnection {
             holds: unknown.map { Hold(key: $0, contentHash: Hold.anyContents, reply: .failed(refusal)) })
     }
 
-    /// Frees the unused seats of stored holds. Their replies stay, so a duplicate holds nothing again.
+    /// Frees the unused seats of stored holds. The stored replies remain, so a duplicate `seats.hold` does not hold the
+    /// seats again.
     func release(holds keys: [HoldKey]) throws(PostgresError) {
         let rows = HoldKey.seats(of: HoldKey.input(keys).allRows)
         try run(

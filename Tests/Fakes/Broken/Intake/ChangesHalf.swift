@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloRuntime
 
-/// Replaces the real `trip.change`. It changes only the first half of the bookings, and replies as if it had changed
-/// all of them. The chaos command must notice.
+/// A deliberately broken `trip.change` that replaces the real command. It changes only the first half of the bookings,
+/// and replies as if it had changed all of them. The chaos command must notice.
 struct TripChangeCommand: BookingCommand {
     static let route = RouteTable.routes.tripChange
     let received: Received<TripChange>
