@@ -7,10 +7,10 @@ import Testing
 @testable import CarameloBookingIntake
 
 @Suite(
-    "Background work of booking-intake, one round at a time",
+    "Background work of booking-intake, one run at a time",
     .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct BackgroundTests {
-    /// What one round of the sweeper publishes.
+    /// The messages that one run of the sweeper publishes.
     private func sweep(
         _ sweeper: Sweeper, backlogs: [String: Int?] = [:]
     ) async throws -> [OutgoingMessage] {
@@ -19,7 +19,7 @@ struct BackgroundTests {
         return broker.messages
     }
 
-    @Test("sends stuck bookings to pricing again, however far their numbers are apart, but not behind a backlog")
+    @Test("sends stuck bookings to pricing again, across gaps in their numbers, unless there is a backlog")
     func stuck() async throws {
         try await Intake.with { intake in
             let numbers = [100_000, 200_000, 750_001]
@@ -35,7 +35,7 @@ struct BackgroundTests {
             }
             let sent = try await sweep(sweeper).bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
             #expect(sent.map(\.bookingNumber) == numbers)
-            // The next try is due after twice the time.
+            // The next attempt is due after twice the timeout.
             #expect(try await sweep(sweeper).isEmpty)
         }
     }
@@ -72,7 +72,7 @@ struct BackgroundTests {
     @Test("deletes reply addresses after a day, and deduplication keys after 30 days")
     func retention() async throws {
         try await Intake.with { intake in
-            // More than one statement deletes.
+            // More rows than a single statement deletes.
             let rows =
                 "FROM generate_series(1, 10002) n, LATERAL (SELECT CASE WHEN n < 10002 THEN 1.1 ELSE 0.9 END) AS t(age)"
             try await intake.execute("INSERT INTO askers SELECT n, 'q', '', now() - age * interval '1 day' \(rows)")
@@ -87,7 +87,7 @@ struct BackgroundTests {
         }
     }
 
-    @Test("publishes one checkpoint an interval with what is settled, and none while stats is behind")
+    @Test("publishes one checkpoint of the decided bookings per interval, and none while stats is behind")
     func checkpoints() async throws {
         try await Intake.with { intake in
             try await intake.book()

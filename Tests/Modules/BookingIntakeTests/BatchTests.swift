@@ -29,7 +29,7 @@ struct BatchTests {
         SampleMessage("booking.cancel.tests", #"{"request_id": "\#(id)"}"#)
     }
 
-    /// Handles messages in batches of a size.
+    /// Handles messages in batches of the given size.
     private func handle(_ messages: [SampleMessage], by size: Int, in intake: Intake) async throws -> [Disposition] {
         var dispositions: [Disposition] = []
         for start in stride(from: 0, to: messages.count, by: size) {
@@ -44,7 +44,7 @@ struct BatchTests {
         #expect(try await intake.selectInt("SELECT count(*) WHERE (\(found)) = '\(ids)'") == 1, "\(condition)")
     }
 
-    @Test("groups get their seats in their order, and a rejected one leaves them to the next", arguments: [1, 3, 99])
+    @Test("groups get seats in order, and a rejected group leaves its seats to the next", arguments: [1, 3, 99])
     func seatsOfGroups(batchSize: Int) async throws {
         try await Intake.with { intake in
             try await intake.schedule("A", seats: 6)
@@ -68,7 +68,7 @@ struct BatchTests {
         }
     }
 
-    @Test("a group that is refused stores nothing, and takes nothing from the others", arguments: [1, 4, 99])
+    @Test("a group that is refused stores nothing, and does not affect the other groups", arguments: [1, 4, 99])
     func refusedGroups(batchSize: Int) async throws {
         try await Intake.with { intake in
             try await intake.schedule("A", seats: 20)
@@ -108,7 +108,7 @@ struct BatchTests {
         }
     }
 
-    @Test("changes and cancellations see the seats and values that those before them left", arguments: [1, 3, 99])
+    @Test("changes and cancellations see the seats and values left by earlier commands", arguments: [1, 3, 99])
     func order(batchSize: Int) async throws {
         try await Intake.with { intake in
             try await intake.schedule("A", seats: 4)

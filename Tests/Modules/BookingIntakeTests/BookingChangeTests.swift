@@ -10,7 +10,7 @@ import Testing
     "Changes and the states of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)")
 )
 struct BookingChangeTests {
-    @Test("a revision counts for each field by itself, and one that 0.3 has stored for all")
+    @Test("revisions apply per field, but a revision stored by 0.3 applies to all fields")
     func revisions() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -32,7 +32,7 @@ struct BookingChangeTests {
         }
     }
 
-    @Test("a change that is sent again is answered as a repeat however it is packed, and names what it leaves")
+    @Test("a duplicate change is recognised in any envelope, and its reply lists the ignored fields")
     func repeats() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -76,7 +76,7 @@ struct BookingChangeTests {
         }
     }
 
-    @Test("an erased booking takes no name, address or comment, but another flight and a cancellation")
+    @Test("an erased booking refuses a name, address or comment, but can be moved and cancelled")
     func erased() async throws {
         try await Intake.with { intake in
             try await intake.schedule("F1", seats: 3)

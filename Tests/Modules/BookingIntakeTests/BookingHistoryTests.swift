@@ -74,7 +74,7 @@ struct BookingHistoryTests {
         }
     }
 
-    @Test("has what is known of a change that 0.3 has stored, and no person after an erasure by 0.3")
+    @Test("has what is known of a change that 0.3 has stored, and no personal data after an erasure by 0.3")
     func earlier() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -93,7 +93,7 @@ struct BookingHistoryTests {
         }
     }
 
-    @Test("does not pass the present address off as the first one, if that was erased")
+    @Test("does not show the current address in place of an erased original address")
     func formerAddress() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Handlers of cancellations", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct CancellationHandlerTests {
-    @Test("cancel a pending booking when it is confirmed, and refuse a rejected one")
+    @Test("cancel a pending booking when it is confirmed, and refuse a rejected booking")
     func states() async throws {
         try await Intake.with { intake in
             let pending = SampleRequest()
@@ -26,7 +26,7 @@ struct CancellationHandlerTests {
         }
     }
 
-    @Test("wait for an unknown booking, then refuse it, or make a dead letter if nobody asks")
+    @Test("wait for an unknown booking, then reply not_found, or dead-letter a command without reply_to")
     func unknown() async throws {
         try await Intake.with { intake async throws in
             var batch = [SampleRequest().cancellation, SampleRequest().cancellation]

@@ -12,7 +12,7 @@ struct DepartureTests {
     private let second = "2100-01-02T00:00:00Z"
     private let third = "2100-01-03T00:00:00Z"
 
-    @Test("events keep the one of their time, and replies have the present one")
+    @Test("events keep their original departure, and replies have the current departure")
     func kept() async throws {
         try await Intake.with { intake in
             try await intake.schedule("F1", at: first, seats: 3)
@@ -34,7 +34,7 @@ struct DepartureTests {
         }
     }
 
-    @Test("a confirmation that 0.3 has stored stays without one")
+    @Test("a confirmation stored by 0.3 is published again without a departure")
     func earlier() async throws {
         try await Intake.with { intake in
             try await intake.schedule("F1", at: first, seats: 3)
@@ -49,7 +49,8 @@ struct DepartureTests {
         }
     }
 
-    @Test("a confirmation that waits for a change of its flight has what that change has set", arguments: [1, 2])
+    @Test(
+        "a confirmation that waits for a change of its flight contains the new flight and departure", arguments: [1, 2])
     func race(count: Int) async throws {
         try await Intake.with { intake in
             try await intake.schedule("F1", at: first, seats: 9)

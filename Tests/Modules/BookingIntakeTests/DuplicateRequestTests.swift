@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("A request under a known id", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
+@Suite("A request with a stored id", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct DuplicateRequestTests {
     private static let amounts = """
         , "confirmed_at": "2020-01-01T00:00:00Z", "base_fare": 100, "discount": 0, "tax": 5, "pet_tax": 0
@@ -41,7 +41,7 @@ struct DuplicateRequestTests {
         }
     }
 
-    @Test("so are groups and records, also if such a field is invalid now")
+    @Test("groups and records stored by an earlier release are duplicates too, even with an invalid alias field")
     func earlierGroupsAndRecords() async throws {
         try await Intake.with { intake in
             try await storeAsBefore(RoutingKey.bookingGroup, group(""), in: intake)
@@ -102,7 +102,9 @@ struct DuplicateRequestTests {
         }
     }
 
-    @Test("is not a duplicate of another publisher's booking if that is verified or erased", arguments: [false, true])
+    @Test(
+        "is not a duplicate of another publisher's booking if the owner is a login or the booking is erased",
+        arguments: [false, true])
     func publishers(isErased: Bool) async throws {
         let messages = [
             SampleMessage("booking.request", request("x")), SampleMessage("booking.group", group("")),

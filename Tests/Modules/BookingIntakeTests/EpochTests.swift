@@ -23,7 +23,7 @@ struct EpochTests {
         BookingStore(url: intake.url, files: TLSFiles(), logger: intake.store.logger)
     }
 
-    @Test("after a restart that a replica has watched, ids and changes go on as before")
+    @Test("after a restart with a running replica, event ids and change numbers continue unchanged")
     func watchedRestart() async throws {
         try await Intake.with { intake in
             #expect(try await intake.book().bookingNumber == 1)
@@ -39,7 +39,7 @@ struct EpochTests {
         }
     }
 
-    @Test("after a night's rest, booking numbers have eight digits")
+    @Test("after a shutdown of 14 hours, booking numbers have eight digits")
     func night() async throws {
         try await Intake.with { intake in
             try await intake.execute(restart)
@@ -50,7 +50,7 @@ struct EpochTests {
         }
     }
 
-    @Test("after a failover every new event has a new id, and every earlier one keeps its bytes")
+    @Test("after a failover every new event has a new id, and every earlier event keeps its bytes")
     func ids() async throws {
         try await Intake.with { intake in
             let (old, pending, new) = (SampleRequest(), SampleRequest(), SampleRequest(flight: "none"))
@@ -77,7 +77,7 @@ struct EpochTests {
         }
     }
 
-    @Test("a replica that has seen more than the one that began an epoch reports the loss", arguments: [true, false])
+    @Test("a replica reports a loss that the replica which began the epoch has missed", arguments: [true, false])
     func secondReplica(isFailover: Bool) async throws {
         try await Intake.with { intake in
             let idle = anotherReplica(intake)
@@ -139,7 +139,7 @@ struct EpochTests {
         }
     }
 
-    @Test("chunks that lie in a gap get no turn in checkpoints")
+    @Test("chunks that lie in a gap are skipped by checkpoints")
     func chunkRotation() {
         let size = SettledChunk.size
         let gaps = [NumberGap(first: 5, last: 4 * size), NumberGap(first: 6 * size, last: 900 * size - 1)]

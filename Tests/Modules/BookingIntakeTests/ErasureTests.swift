@@ -77,7 +77,7 @@ struct ErasureTests {
         }
     }
 
-    @Test("a former address goes alone, and the passenger's unpublished changes stay")
+    @Test("erasing a former address removes nothing else, and keeps unpublished changes")
     func formerAddress() async throws {
         try await Intake.with { intake in
             let (first, between) = (request("Stranger@example.com"), request("luis@example.com"))
@@ -104,7 +104,7 @@ struct ErasureTests {
         }
     }
 
-    @Test("the present address takes former ones with it, but not a customer who has other bookings")
+    @Test("erasing the current address also erases former addresses, but no customer with other bookings")
     func presentAddress() async throws {
         try await Intake.with { intake in
             let requests = ["typo@example.com", "typo@example.com", "agent@example.com"].map { request($0) }
@@ -155,7 +155,7 @@ struct ErasureTests {
                 SampleMessage("booking.group", group),
             ]
             for message in messages { try await intake.price(intake.handle(message)) }
-            // As 0.3 leaves a booking that it has erased.
+            // Simulates an erasure by release 0.3.
             try await intake.book(request("gone@example.com"))
             try await intake.execute("UPDATE bookings SET passenger_name = NULL, email = NULL WHERE email LIKE 'gone%'")
 
@@ -209,7 +209,7 @@ struct ErasureTests {
         #expect(JSON.encode(person).count <= Contract.maximumBodySize)
     }
 
-    @Test("a change that waits with the address is named, and stays")
+    @Test("a waiting change that contains the address is reported as pending, and is kept")
     func waitingChange() async throws {
         try await Intake.with { intake in
             let pending = request("typo@example.com")
@@ -229,7 +229,7 @@ extension SampleRequest {
 }
 
 extension Intake {
-    /// What dead-letter is told.
+    /// Erases an address, and returns the result that is sent to dead-letter.
     fileprivate func forget(_ email: String, preview: Bool? = nil) async throws -> CustomerForgotten {
         let command = SampleMessage("customer.forget", JSON.encode(CustomerForget(email: email, preview: preview)))
         let disposition = try await handle(command)

@@ -44,7 +44,7 @@ struct ExchangeTests {
         }
     }
 
-    @Test("a rejected exchange leaves the trip, the seats and the points, and is not mailed")
+    @Test("a rejected exchange does not change the trip, the seats or the points, and is not mailed")
     func rejected() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
@@ -109,7 +109,7 @@ struct ExchangeTests {
         }
     }
 
-    @Test("a replacement keeps the place of its leg in the trip")
+    @Test("a replacement keeps the position of its leg in the trip")
     func outOfOrder() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
@@ -138,7 +138,7 @@ struct ExchangeTests {
         }
     }
 
-    @Test("after a crash behind the commit, another executor publishes the same events")
+    @Test("after a crash that follows the commit, another executor publishes the same events")
     func crash() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()

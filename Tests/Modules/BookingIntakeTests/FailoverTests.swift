@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Leases and drain checks beside a lost broker node", .enabled(if: TestEnvironment.hasServers))
+@Suite("Leases and drain checks after the loss of a broker node", .enabled(if: TestEnvironment.hasServers))
 struct FailoverTests {
     private let queue = QueueName.changes
 
@@ -86,7 +86,7 @@ struct FailoverTests {
         }
     }
 
-    @Test("a consumer that the broker has dropped does not excuse a later consumer that never reports")
+    @Test("a consumer that never reports is not mistaken for a consumer that the broker has dropped")
     func unknownConsumer() async throws {
         try await Intake.with { intake in
             let survivor = InboxBroker(consumers: 1)
@@ -98,7 +98,8 @@ struct FailoverTests {
 }
 
 extension Intake {
-    /// Before each round, all earlier reports become overdue. Between the rounds, none does.
+    /// Lets the replicas report their consumers. All earlier reports are overdue at the start of each round, and no
+    /// report becomes overdue within a round.
     fileprivate func report(_ replicas: [InboxBroker], rounds: Int = 1) async throws {
         for _ in 0..<rounds {
             try await execute("UPDATE consumers SET checked_at = now() - interval '1 hour'")

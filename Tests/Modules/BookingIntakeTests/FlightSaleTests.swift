@@ -8,7 +8,7 @@ import Testing
 
 @Suite("The sale of flights", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct FlightSaleTests {
-    @Test("a schedule keeps what it leaves out, removes what is null, and moves the arrival with the departure")
+    @Test("a schedule keeps omitted fields, removes null fields, and moves the arrival with the departure")
     func schedule() async throws {
         try await Intake.with { intake in
             try await intake.offer("F", #""origin": "Santa Marta", "arrives_at": "2100-01-10T12:00:00Z", "tax": 5"#)
@@ -62,7 +62,7 @@ struct FlightSaleTests {
         }
     }
 
-    @Test("the last seats go by arrival, and REQUIRE_FLIGHT rejects a request without a flight")
+    @Test("the last seats are sold in order of arrival, and REQUIRE_FLIGHT rejects a request without a flight")
     func arrival() async throws {
         try await Intake.with(sale: SaleSettings(requiresFlight: true)) { intake in
             try await intake.offer("F", seats: 2)
@@ -78,7 +78,7 @@ struct FlightSaleTests {
         }
     }
 
-    @Test("nobody moves to another origin, and only the airline moves to a dearer or closed flight")
+    @Test("nobody moves to another origin, and only the airline moves to a more expensive or closed flight")
     func changes() async throws {
         try await Intake.with { intake in
             try await intake.offer("F", #""origin": "Cali", "base_fare": 100"#)

@@ -55,7 +55,7 @@ struct HoldTests {
         }
     }
 
-    @Test("that the clock revives after their seats were sold get no seat")
+    @Test("get no seat if the clock is set back after their seats were sold")
     func revived() async throws {
         try await Intake.with { intake in
             try await intake.offer("F", seats: 1)

@@ -35,7 +35,7 @@ struct InboxTests {
         }
     }
 
-    @Test("a booking is not found before every consumer of the requests has handled what it holds")
+    @Test("not_found is sent only after every consumer of requests has handled its messages")
     func drain() async throws {
         try await Intake.with { intake in
             try await intake.handle(SampleRequest().cancellation)
@@ -54,7 +54,7 @@ struct InboxTests {
         }
     }
 
-    @Test("a group's cancellation keeps its place among the commands about its members")
+    @Test("a group's cancellation keeps its position among the commands about its members")
     func groups() async throws {
         try await Intake.with { intake in
             let members = [SampleRequest(), SampleRequest()]
@@ -71,7 +71,7 @@ struct InboxTests {
         }
     }
 
-    @Test("what the broker redelivers is stored once, even without ids; a consumer that was replaced stores nothing")
+    @Test("redelivered commands are stored once, even without ids; a replaced consumer stores nothing")
     func redelivery() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -112,7 +112,7 @@ struct InboxTests {
         }
     }
 
-    @Test("a command that fails keeps its place until it is a dead letter, and holds up no other booking")
+    @Test("a command that fails keeps its position until it is a dead letter, and holds up no other booking")
     func failure() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -131,7 +131,7 @@ struct InboxTests {
         }
     }
 
-    @Test("the retry of a sender's mistake does not count against health, unlike that of a database error")
+    @Test("the retry of a sender's mistake does not count against health, unlike the retry after a database error")
     func health() async throws {
         try await Intake.with { intake in
             let requests = [SampleRequest(), SampleRequest()]
@@ -160,7 +160,7 @@ struct InboxTests {
         }
     }
 
-    @Test("a flight waits for its destination if nobody asks, and keeps its place meanwhile")
+    @Test("a flight without reply_to waits for its destination, and keeps its position")
     func unknownDestination() async throws {
         try await Intake.with { intake in
             var batch = [5, 7].map { seats in

@@ -72,7 +72,7 @@ struct InstallationTests {
         }
     }
 
-    @Test("a search by origin uses the days there, and replies have the zones, but public events do not")
+    @Test("a search by origin uses the origin's local dates, and replies have the zones, but public events do not")
     func flightZones() async throws {
         try await Intake.with { intake in
             try await register("Auckland", zone: "Pacific/Auckland", in: intake)

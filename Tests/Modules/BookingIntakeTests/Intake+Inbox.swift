@@ -9,7 +9,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-/// A broker in memory for the inbox. Its queues are empty, and this replica consumes them.
+/// An in-memory broker for the inbox. Its queues are empty, and this replica consumes them.
 final class InboxBroker: StoreBroker {
     typealias Conclusion = (correlationID: String?, disposition: Disposition)
 
@@ -26,9 +26,9 @@ final class InboxBroker: StoreBroker {
     var conclusions: [Conclusion] { concluded.withLock { $0 } }
 
     /// - Parameters:
-    ///   - isPublishing: false if the service stops before the broker has the events of its first batch.
-    ///   - consumers: of each queue; nil for a backlog.
-    ///   - pause: runs before each transaction, and gets its number from 1.
+    ///   - isPublishing: false if the service stops before the broker has confirmed the events of the first batch.
+    ///   - consumers: the number of consumers of each queue; nil simulates a backlog.
+    ///   - pause: runs before each transaction, and receives the transaction's number, starting at 1.
     init(
         id: String = MessageID.random(), isPublishing: Bool = true, consumers: Int? = 1,
         pause: @escaping @Sendable (Int) async -> Void = { _ in }
@@ -109,7 +109,7 @@ extension Disposition {
 }
 
 extension SampleRequest {
-    /// A command about it, with more fields.
+    /// A command about this request, with optional further fields.
     func command(_ key: String, _ fields: String = "") -> SampleMessage {
         SampleMessage(key, #"{"request_id": "\#(id)"\#(fields.isEmpty ? "" : ", " + fields)}"#)
     }
@@ -148,7 +148,8 @@ extension Intake {
         return broker.conclusions.map(\.disposition)
     }
 
-    /// Keeps other replicas from the claimed commands. A lock replaces the claims, which a slow test would outlast.
+    /// Keeps other replicas from claiming the claimed commands. A row lock replaces the claims, which could expire
+    /// during a slow test.
     func lockClaimedCommands(during body: @Sendable () async throws -> Void) async throws {
         try await execute("UPDATE inbox SET claimed_until = '-infinity' WHERE claimed_until IS NOT NULL")
         try await holding("SELECT FROM inbox WHERE claimed_until IS NOT NULL FOR UPDATE", body)

@@ -9,7 +9,7 @@ import Logging
 
 @testable import CarameloBookingIntake
 
-/// The handlers of booking-intake with a database of their own, and nothing else.
+/// A test fixture with the handlers of booking-intake and a private database, but without a broker or other services.
 struct Intake: Sendable {
     let url: String
     let store: BookingStore
@@ -42,10 +42,10 @@ struct Intake: Sendable {
         }
     }
 
-    /// Gives messages, as one batch, to the handler whose queue is bound for the first. Those that go to the inbox are
-    /// executed; the disposition stays `stored` for one that waits.
-    /// - Parameter isPublished: false if the process dies before the broker has the handler's messages, and the
-    ///   commands are lost. Then only the outbox is left.
+    /// Passes messages as one batch to the handler of the first message's queue, and executes the commands that enter
+    /// the inbox. The disposition of a command that must wait remains `stored`.
+    /// - Parameter isPublished: false simulates a process that dies before the broker has confirmed its messages, and
+    ///   whose commands are lost. Only the outbox then remains.
     func handle(_ batch: [SampleMessage], isPublished: Bool = true) async throws -> [Disposition] {
         let dispositions = try await deliver(batch)
         if isPublished { await RecordingBroker().publish(dispositions.flatMap(\.messages)) }
@@ -58,7 +58,7 @@ struct Intake: Sendable {
     }
 
     /// As `handle`, but nothing is published, and the inbox is not executed.
-    /// - Parameter term: of the queue's lease.
+    /// - Parameter term: the term of the queue's lease.
     @discardableResult
     func deliver(_ batch: [SampleMessage], term: Int? = nil) async throws -> [Disposition] {
         let keys = [batch[0].key, RoutingKey.bundled(batch[0].key)]

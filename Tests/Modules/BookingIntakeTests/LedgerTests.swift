@@ -75,7 +75,7 @@ struct LedgerTests {
         }
     }
 
-    @Test("a publisher gets its own entries, however many others lie between them")
+    @Test("a publisher gets its own entries, however many other entries lie between them")
     func publisher() async throws {
         try await Intake.with { intake in
             try await fill(intake, count: 20_003)

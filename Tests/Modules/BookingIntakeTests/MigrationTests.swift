@@ -12,7 +12,7 @@ import Testing
 /// ignore.
 @Suite("Migrations", .enabled(if: TestEnvironment.hasDatabases, Comment(rawValue: TestEnvironment.databaseHint)))
 struct MigrationTests {
-    @Test("Each leaves the version before it working")
+    @Test("Each migration leaves the previous version working")
     func expand() async throws {
         try await withSchema { database in
             var before = Schema()
@@ -27,7 +27,7 @@ struct MigrationTests {
     }
 
     @Test(
-        "What the version before would stumble over is noticed",
+        "Schema changes that would break the previous version are detected",
         arguments: [
             "DROP TABLE askers", "ALTER TABLE askers RENAME TO replies", "ALTER TABLE bookings DROP COLUMN reason",
             "ALTER TABLE bookings RENAME COLUMN reason TO cause",
@@ -47,7 +47,7 @@ struct MigrationTests {
     func contract(script: String) async throws { #expect(try await problems(after: script).count > 0) }
 
     @Test(
-        "What it needs not know of is allowed",
+        "Schema changes that the previous version can ignore are allowed",
         arguments: [
             "CREATE TABLE notes (id int PRIMARY KEY, note text NOT NULL)", "CREATE INDEX ON bookings (email)",
             "ALTER TABLE bookings ADD COLUMN note text",
@@ -79,7 +79,7 @@ struct MigrationTests {
         }
     }
 
-    @Test("A backup delays a migration, and no booking")
+    @Test("A migration that a backup blocks times out, and succeeds later")
     func backup() async throws {
         try await withSchema { backup in
             let schema = try await backup.query("SELECT current_schema()")[0].string(0)
@@ -101,7 +101,7 @@ struct MigrationTests {
         }
     }
 
-    /// What is wrong with a script that would be the next migration.
+    /// The compatibility problems that the script would cause as the next migration.
     private func problems(after script: String) async throws -> [String] {
         try await withSchema { database in
             for script in BookingStore.migrations { try await database.execute(script: script) }
@@ -111,7 +111,7 @@ struct MigrationTests {
         }
     }
 
-    /// Runs `body` in a schema of its own, which is removed.
+    /// Runs `body` in a temporary schema.
     private func withSchema<T: Sendable>(_ body: (PostgresConnection) async throws -> T) async throws -> T {
         let name = "migrations_\(UUID().uuidString.filter { $0 != "-" }.lowercased())"
         let database = PostgresConnection(

@@ -8,7 +8,8 @@ import Testing
 
 @Suite("The inbox with several replicas", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ParallelInboxTests {
-    /// Delivers `first` and claims it. Another replica then gets `later`, and can execute only `passing` of them.
+    /// Delivers and claims `first`. Another replica then receives the `later` commands, and must be able to execute
+    /// exactly `passing` of them.
     /// - Returns: the dispositions of the commands that had to wait.
     private func overtake(
         _ first: SampleMessage, by later: [SampleMessage], passing: Int, in intake: Intake
@@ -138,7 +139,7 @@ struct ParallelInboxTests {
         }
     }
 
-    @Test("publishers take turns, whatever their backlogs")
+    @Test("publishers are served fairly, regardless of their backlogs")
     func fairQueuing() async throws {
         try await Intake.with { intake in
             let requests = (0..<300).map { _ in SampleRequest() }

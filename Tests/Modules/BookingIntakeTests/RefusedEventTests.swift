@@ -33,7 +33,7 @@ struct RefusedEventTests {
         return ids.withLock { $0 }
     }
 
-    @Test("are attempted one at a time and in turn, and all published once the queue has room")
+    @Test("are attempted one at a time in rotation, and all published once the queue has room")
     func attempts() async throws {
         try await Intake.with { intake in
             for id in ["a", "b", "a", "c", "d"] { try await intake.handle(refusal(id)) }

@@ -14,7 +14,7 @@ struct RepeatedCommandTests {
         request.command("booking.change", #""flight_id": "\#(flight)"\#(more)"#)
     }
 
-    /// Has the changes refused, and then schedules the flights B and C that they lacked.
+    /// Sends changes that are refused for unknown flights, and then schedules these flights, B and C.
     private func refuse(_ changes: [SampleMessage], in intake: Intake) async throws {
         try await intake.book(request)
         for disposition in try await intake.handle(changes) { #expect(try disposition.answer().code == .unknownFlight) }

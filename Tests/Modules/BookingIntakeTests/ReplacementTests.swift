@@ -9,7 +9,9 @@ import Testing
     "A replacement continues its booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)")
 )
 struct ReplacementTests {
-    @Test("it keeps the seat without naming the flight, earns no bonus under a new address, and can be repeated")
+    @Test(
+        "a replacement keeps the seat without naming the flight, earns no bonus under a new address, and can be repeated"
+    )
     func continuation() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
@@ -30,7 +32,7 @@ struct ReplacementTests {
         }
     }
 
-    @Test("its erasure covers all bookings that it has replaced, unlike that of a rejected request")
+    @Test("erasing a replacement also erases the bookings that it replaced, unless it was rejected")
     func erasure() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
@@ -45,7 +47,7 @@ struct ReplacementTests {
     }
 
     @Test(
-        "flight.cancel passes a command that waits for a price, unless that moves a passenger",
+        "flight.cancel overtakes a command that waits for a price, unless that command moves a passenger",
         arguments: [false, true])
     func waitingCommand(moves: Bool) async throws {
         try await Intake.with { intake in

@@ -47,7 +47,7 @@ struct ReplyTests {
     }
 
     @Test(
-        "a query's answer names the fields that had no effect",
+        "a query's reply names the fields that had no effect",
         arguments: ["query.flights", "query.quote", "query.destination"])
     func ignored(key: String) async throws {
         struct Answer: Decodable { let ignored: [String]? }
@@ -84,7 +84,7 @@ struct ReplyTests {
         }
     }
 
-    @Test("a clerk's exchange is the clerk's in the history and the ledger, and hidden from the publisher")
+    @Test("the history and the ledger name the clerk who made an exchange, except to the publisher")
     func author() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()

@@ -32,7 +32,7 @@ struct RepublicationTests {
         return (lines(broker.messages), totals)
     }
 
-    @Test("have the ids and bytes that they had, whatever has happened to their bookings since")
+    @Test("keep their original ids and bytes, whatever has happened to their bookings since")
     func bytes() async throws {
         try await Intake.with { intake in
             try await intake.schedule("F1", seats: 2)
@@ -59,7 +59,7 @@ struct RepublicationTests {
         }
     }
 
-    @Test("leave out and count what an erasure has touched")
+    @Test("are skipped and counted if an erasure has affected them")
     func erased() async throws {
         try await Intake.with { intake in
             let (own, other) = (SampleRequest(), SampleRequest())

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Mails in booking-intake", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ResendTests {
-    @Test("booking.resend asks for the booking as it is now, with an id for each command")
+    @Test("booking.resend requests a mail with the booking's current state, with an id for each command")
     func resend() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -51,7 +51,7 @@ struct ResendTests {
         }
     }
 
-    @Test("a report is kept once, for a known booking, with the address where that is certain")
+    @Test("a mail report for a known booking is stored once, and shows the recipient if that is certain")
     func reports() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()

@@ -7,17 +7,18 @@ import Testing
 @testable import CarameloBookingIntake
 
 @Suite(
-    "What every handler of booking-intake gets",
+    "Routing to the handlers of booking-intake",
     .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RouterTests {
-    /// The routes to its queues, by each form of their key. The runtime handles that of its health.
+    /// The routes of the commands and queries for booking-intake, except for the health query, which the runtime
+    /// handles.
     private static let routes = RouteTable.all.filter {
         $0.kind != .event && $0.queues.contains { $0.hasPrefix("booking-intake.") }
             && $0.key != HealthReporter.bookingIntake.routingKey
     }
     private static let external = routes.filter { !$0.senders.isEmpty }
 
-    @Test("each route to its queues has one handler")
+    @Test("each route to the service's queues has one handler")
     func complete() async throws {
         try await Intake.with { intake in
             #expect(
@@ -44,7 +45,7 @@ struct RouterTests {
         }
     }
 
-    @Test("a message in its library's envelope is judged by what the envelope contains")
+    @Test("a message in its library's envelope is validated by the envelope's contents")
     func unpacked() async throws {
         try await Intake.with { intake async throws in
             let wrong =

@@ -1,6 +1,6 @@
 import CarameloPostgres
 
-/// What PostgreSQL knows of the tables, as far as statements can stumble over it.
+/// The parts of a database schema whose change could break the statements of an earlier release.
 struct Schema {
     struct Column {
         let table: String
@@ -14,10 +14,10 @@ struct Schema {
     /// Constraints, unique indexes and triggers, by table.
     private(set) var rules: [String: Set<String>] = [:]
 
-    /// An empty one.
+    /// An empty schema.
     init() {}
 
-    /// The connection's present one.
+    /// Reads the connection's current schema.
     init(of database: PostgresConnection) async throws {
         let columns = try await database.query(
             """
@@ -44,7 +44,7 @@ struct Schema {
         for row in rules { self.rules[try row.string(0), default: []].insert(try row.string(1)) }
     }
 
-    /// What statements written for the schema before would stumble over.
+    /// The differences that could break statements written for the schema `before`.
     func problems(after before: Schema) -> [String] {
         var problems: [String] = []
         for (name, old) in before.columns {

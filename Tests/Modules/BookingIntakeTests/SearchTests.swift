@@ -32,7 +32,7 @@ struct SearchTests {
         }
     }
 
-    @Test("finds a number, a request id and a group, also where one text is several of them")
+    @Test("finds a number, a request id and a group, even if one text matches several of them")
     func ids() async throws {
         try await Intake.with { intake in
             var requests = (0..<5).map { _ in SampleRequest() }
@@ -52,7 +52,7 @@ struct SearchTests {
         }
     }
 
-    @Test("finds the present address in any letter case, with and without its index", arguments: [true, false])
+    @Test("finds the current address in any letter case, with and without its index", arguments: [true, false])
     func addresses(isIndexed: Bool) async throws {
         try await Intake.with { intake in
             if !isIndexed { try await intake.execute("DROP INDEX bookings_of_addresses") }
@@ -67,7 +67,7 @@ struct SearchTests {
         }
     }
 
-    @Test("an address that came by a correction is a customer's, without the points")
+    @Test("an address that was set by a change is found as a customer without points")
     func customer() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
@@ -80,7 +80,7 @@ struct SearchTests {
         }
     }
 
-    @Test("pages fit a message, and have each booking once however early the time is over")
+    @Test("pages fit a message, and have each booking once regardless of the time limit")
     func pages() async throws {
         try await Intake.with { intake in
             let numbers = Array(1...230) + [50_000, 9_000_000_000]

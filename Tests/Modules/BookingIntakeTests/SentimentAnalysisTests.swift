@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Comments") struct SentimentAnalysisTests {
+@Suite("Sentiment analysis of comments") struct SentimentAnalysisTests {
     private struct Comment: Decodable {
         let name: String
         let text: String
@@ -14,9 +14,9 @@ import Testing
         let topics: [String]
     }
 
-    /// The labels, scores and topics are those of the method's reference. Its words and these comments were written by
-    /// a language model.
-    @Test("are read as the method says")
+    /// The expected labels, scores and topics come from the reference for the method. Its lexicon and these comments
+    /// were written by a language model.
+    @Test("matches the reference results")
     func reference() throws {
         let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "comments.json")
         let comments = try JSONDecoder().decode([Comment].self, from: Data(contentsOf: file))
@@ -30,7 +30,7 @@ import Testing
     }
 
     /// In quadratic time, words of this length would take hours.
-    @Test("read a word of any length by its beginning, or without its repeated letters")
+    @Test("looks up a word of any length by its prefix, or without its repeated letters")
     func longWords() {
         let tail = String(repeating: "xy", count: 100_000)
         let rude = SentimentAnalysis(of: "unprofessional", rating: nil)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Trips and passengers", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct TripTests {
-    @Test("flight.cancel names the trips that break, and a moved pending booking is told so")
+    @Test("flight.cancel names the trips that break, and a moved pending booking is confirmed with moved_from")
     func brokenTrips() async throws {
         try await Intake.with { intake in
             for (id, day) in [("out", 10), ("soon", 11), ("back", 12), ("late", 13)] {

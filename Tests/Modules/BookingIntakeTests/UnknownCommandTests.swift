@@ -15,7 +15,7 @@ struct UnknownCommandTests {
         #expect(try await subscription.handle([message.delivery(from: subscription.queue)])[0].isStored)
     }
 
-    @Test("wait with the later commands about their booking, and become dead letters after the time limit")
+    @Test("hold up the later commands about their booking, and become dead letters after the time limit")
     func waits() async throws {
         try await Intake.with { intake in
             let (request, other) = (SampleRequest(), SampleRequest())

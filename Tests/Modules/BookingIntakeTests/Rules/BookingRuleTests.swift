@@ -7,7 +7,7 @@ import Testing
 struct BookingRuleTests {
     private let move = BookingChange(requestID: "1", flightID: "B")
 
-    @Test("who may rename, readdress, move and cancel a booking")
+    @Test("who may change the name, address or flight of a booking, or cancel it")
     func permissions() {
         let flown = Booking.sample { $0.schedule = Schedule(departsAt: noon, arrivesAt: nil, origin: nil) }
         let table: [(Booking, publisher: String?, String)] = [

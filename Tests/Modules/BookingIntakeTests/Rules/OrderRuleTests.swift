@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("The rule of order")
+@Suite("The order of commands")
 struct OrderRuleTests {
     private let state = Reservations(
         [.sample(1) { $0.groupID = "g" }, .sample(2) { $0.groupID = "g" }, .sample(3)],
@@ -42,7 +42,7 @@ struct OrderRuleTests {
         }
     }
 
-    @Test("commands in a row wait behind the same command")
+    @Test("a chain of commands waits for the same predecessor")
     func row() {
         var order = CommandOrder()
         let predecessors = (2...4).map { order.predecessor(of: $0, dependingOn: [], previous: $0 - 1) }

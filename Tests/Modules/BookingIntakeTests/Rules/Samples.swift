@@ -46,7 +46,7 @@ extension Reservations {
     }
 }
 
-/// `ok`, the code of a refusal, or what the command waits for.
+/// Runs a rule, and returns `ok`, the code of its refusal, or the reason why the command waits.
 func decisionCode(_ rule: () throws -> Void) -> String {
     do {
         try rule()

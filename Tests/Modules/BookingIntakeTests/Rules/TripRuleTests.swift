@@ -113,7 +113,7 @@ struct TripRuleTests {
         }
     }
 
-    @Test("a command names bookings of one trip, and a new name those of one passenger")
+    @Test("a command must name bookings of one trip, and a new name bookings of one passenger")
     func parties() {
         let table: [([Booking], String)] = [
             ([.sample(1), .sample(2)], "invalid_request ok"), ([.sample(1), .sample(2) { $0.tripStart = 1 }], "ok ok"),
