@@ -10,7 +10,7 @@ package struct Fare: Sendable, Hashable {
         self.petTax = petTax
     }
 
-    /// Computes the price of a booking (contract, "The price").
+    /// Computes the price of a booking.
     package func amounts(hasPet: Bool, hasPromotion: Bool) -> Amounts {
         // 10 %, rounded half up.
         let discount = hasPromotion ? base / 10 + (base % 10 >= 5 ? 1 : 0) : 0

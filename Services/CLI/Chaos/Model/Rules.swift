@@ -22,7 +22,7 @@ package struct Rules: Sendable {
         candyCost = currency == "COP" ? 50_000 : 10
     }
 
-    /// The loyalty points that a price earns (contract, "Loyalty").
+    /// The loyalty points that a price earns.
     package func points(for amounts: Amounts) -> Int { amounts.total / pointAmount }
 }
 

@@ -13,6 +13,7 @@ struct Rollout: ParsableArguments, Sendable {
         fileprivate var number: Int32 { self == .sigterm ? SIGTERM : SIGKILL }
     }
 
+    /// The signal that ends the replicas; nil without `--rollout`.
     @Option(
         name: .customLong("rollout"),
         help: ArgumentHelp(
