@@ -32,8 +32,8 @@ final class Answerer: Sendable {
         }
         defer { inFlight.withLock { $0 -= 1 } }
         guard count <= Assistant.maxConcurrentQuestions else {
-            let why = "\(Assistant.maxConcurrentQuestions) questions are being answered: ask again in a moment"
-            return .done(replies: Reply.to(delivery, CommandReply.failed(.unavailable, why)))
+            let reason = "\(Assistant.maxConcurrentQuestions) questions are being answered: ask again in a moment"
+            return .done(replies: Reply.to(delivery, CommandReply.failed(.unavailable, reason)))
         }
         let start = ContinuousClock.now
         let response: Response
@@ -57,7 +57,7 @@ final class Answerer: Sendable {
         currencyMismatch.check(currency.code)
         let interpretation = Interpretation(
             questions, places: Places(destinations), currency: currency, today: wording.today)
-        let topic = await model?.choose(questions)
+        let topic = await model?.chooseTopic(questions)
         let chosen = topic.flatMap(interpretation.request(as:))
         guard let request = interpretation.request ?? chosen else {
             return .refusal(
@@ -69,10 +69,10 @@ final class Answerer: Sendable {
         guard var text = sentences.answer(request) else { throw .unreadable("a service has refused its query") }
         var by = "rules"
         // A model that has misread the question doesn't word its answer.
-        if request == chosen, let worded = await model?.word(text, in: currency, questions, language),
-            KnownNumbers(sentences.facts, questions: questions).cover(worded)
+        if request == chosen, let rephrased = await model?.rephrase(text, in: currency, questions, language),
+            KnownNumbers(sentences.facts, questions: questions).containsAllNumbers(in: rephrased)
         {
-            text = worded
+            text = rephrased
             by = "model"
         }
         // The notes are added last, so that a model cannot omit them.

@@ -43,19 +43,19 @@ struct ChatServer: Sendable {
     ///   - seconds: the timeout. After an aborted request, a server may be unresponsive for minutes.
     /// - Returns: the message in the response.
     func complete(
-        _ messages: [Message], more: String = "", seconds: Int
+        _ messages: [Message], extraFields: String = "", seconds: Int
     ) async throws(Failure) -> JSON.Object {
-        let start = "{\"model\":\(Self.json(model)),\"stream\":false,\"messages\":\(Self.json(messages))\(more)"
+        let start = "{\"model\":\(Self.json(model)),\"stream\":false,\"messages\":\(Self.json(messages))\(extraFields)"
         let caller = Caller()
         let known = dialect.index.load(ordering: .relaxed)
-        var (status, body) = try await caller.ask(self, start + Self.dialects[known], seconds)
+        var (status, body) = try await caller.post(self, start + Self.dialects[known], seconds)
         for index in Self.dialects.indices where status == 400 && index != known {
-            (status, body) = try await caller.ask(self, start + Self.dialects[index], seconds)
+            (status, body) = try await caller.post(self, start + Self.dialects[index], seconds)
             if status == 200 { dialect.index.store(index, ordering: .relaxed) }
         }
         guard status == 200 else {
-            let why = String(decoding: body.prefix(300), as: UTF8.self).printable
-            throw Failure(description: "HTTP status \(status): \(why)", isRateLimit: status == 429)
+            let reason = String(decoding: body.prefix(300), as: UTF8.self).printable
+            throw Failure(description: "HTTP status \(status): \(reason)", isRateLimit: status == 429)
         }
         let object = try? JSON.object(body, limit: Self.maxResponseSize)
         guard let message = object?["choices"]?.array?.first?.object?["message"]?.object else {
@@ -75,7 +75,8 @@ struct ChatServer: Sendable {
         nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
         deinit { thread.stop() }
 
-        func ask(_ server: ChatServer, _ body: String, _ seconds: Int) throws(Failure) -> (status: Int, body: [UInt8]) {
+        func post(_ server: ChatServer, _ body: String, _ seconds: Int) throws(Failure) -> (status: Int, body: [UInt8])
+        {
             var headers = ["Content-Type: application/json"]
             if let key = server.key { headers.append("Authorization: Bearer \(key)") }
             do throws(HTTPClient.Failure) {

@@ -33,9 +33,9 @@ extension Topic {
         case .flights: ("flights", "The flights to a destination or on some days.")
         case .booking: ("booking", "What became of one booking.")
         case .customer: ("customer", "Loyalty points and bookings of an e-mail address.")
-        case .figures:
+        case .statistics:
             ("report", "Figures of the past: bookings, takings, taxes, cancellations, children, candies, pets.")
-        case .opinions: ("comments", "What passengers say.")
+        case .comments: ("comments", "What passengers say.")
         case .recommendation: ("recommendation", "Which destination to choose.")
         case .forecast: ("forecast", "Bookings that are expected from today on.")
         case .candyStock: ("candies", "How many candies to buy.")

@@ -3,7 +3,7 @@ import CarameloLanguages
 
 /// Why a question is not answered, and the nearest questions that are.
 struct Refusal: Sendable {
-    private static let mostSuggestions = 3
+    private static let maxSuggestions = 3
 
     let detail: String
     let suggestions: [String]
@@ -15,7 +15,7 @@ struct Refusal: Sendable {
         _ interpretation: Interpretation, destinations: [String], currency: Currency, wording: Wording,
         topic: Topic? = nil
     ) {
-        let names = interpretation.obstacles.prefix(8).map { "“\($0.prefix(40))”" }.joined(separator: ", ")
+        let names = interpretation.unresolvedWords.prefix(8).map { "“\($0.prefix(40))”" }.joined(separator: ", ")
         let reason =
             names.isEmpty
             ? wording.localized("I can't answer that", "No puedo responder eso")
@@ -24,49 +24,52 @@ struct Refusal: Sendable {
 
         let nearest = interpretation.nearest
         let chosen = nearest.filter { $0.topic == topic }
-        let related = nearest.filter { $0.isMeant || $0.takesSubject }
-        let usual = Self.usual(interpretation, destinations)
+        let related = nearest.filter { $0.matchesTopic || $0.consumesSubject }
+        let commonRequests = Self.commonRequests(interpretation, destinations)
         let places = Places(destinations)
         // A name may read as something else in a sentence. No such question is offered.
-        let questions = ((chosen + related).compactMap(\.request) + usual).distinct.lazy.compactMap { request in
+        let questions = ((chosen + related).compactMap(\.request) + commonRequests).distinct.lazy.compactMap {
+            request in
             let question = wording.question(request)
-            let again = Interpretation([question], places: places, currency: currency, today: wording.today)
-            return again.request == request ? question : nil
+            let reparsed = Interpretation([question], places: places, currency: currency, today: wording.today)
+            return reparsed.request == request ? question : nil
         }
-        suggestions = Array(Array(questions).prefix(Self.mostSuggestions))
+        suggestions = Array(Array(questions).prefix(Self.maxSuggestions))
     }
 
     /// What is asked most, with the asker's places and days.
-    private static func usual(_ interpretation: Interpretation, _ destinations: [String]) -> [Request] {
-        let reading = interpretation.reading
+    private static func commonRequests(_ interpretation: Interpretation, _ destinations: [String]) -> [Request] {
+        let question = interpretation.question
         func nearest(_ topics: Topic...) -> [Request] {
             topics.compactMap { topic in interpretation.attempts.first { $0.topic == topic }?.request }
         }
         let records = nearest(.customer, .booking, .flight)
-        let isAhead = reading.terms.contains { $0.period != nil && $0.period?.elapsed(by: reading.today) == nil }
+        let isAhead = question.terms.contains { $0.period != nil && $0.period?.elapsed(by: question.today) == nil }
         if isAhead { return records + nearest(.flights, .price, .forecast, .destinations) }
-        if reading.hasPeriod || reading.isPast { return records + nearest(.figures, .flights, .price, .destinations) }
-        if !reading.places.isEmpty { return records + nearest(.price, .flights, .figures) }
-        if reading.has(.takings, .selling, .booking, .pet) { return records + nearest(.figures, .destinations) }
-        let lastWeek = Request.Scope(periods: [reading.today.advanced(by: -7).wholeWeek])
+        if question.hasPeriod || question.isPast {
+            return records + nearest(.statistics, .flights, .price, .destinations)
+        }
+        if !question.places.isEmpty { return records + nearest(.price, .flights, .statistics) }
+        if question.has(.revenue, .selling, .booking, .pet) { return records + nearest(.statistics, .destinations) }
+        let lastWeek = Request.Scope(periods: [question.today.advanced(by: -7).wholeWeek])
         return records + [.destinations(.names)] + destinations.prefix(1).map { .price(Request.Price(places: [$0])) }
-            + [.figures(Request.Figures(measures: [.bookings], scope: lastWeek))]
+            + [.statistics(Request.Statistics(measures: [.bookings], scope: lastWeek))]
     }
 }
 
-extension Attempt {
+extension ParseAttempt {
     /// Whether it accounts for a word that says what the question is about.
-    fileprivate var takesSubject: Bool {
+    fileprivate var consumesSubject: Bool {
         let subjects: Set<Concept> = [
             .price, .tax, .pet, .promotion, .flight, .ticket, .seats, .destinations, .people, .children, .customers,
-            .booking, .cancelled, .refund, .rejected, .points, .candies, .takings, .selling, .opinion,
+            .booking, .cancelled, .refund, .rejected, .points, .candies, .revenue, .selling, .opinion,
         ]
         func count(_ terms: [Term]) -> Int { terms.count { !$0.concepts.isDisjoint(with: subjects) } }
         // These have little to do with a question that doesn't ask for them.
-        let isSpecial =
-            [.fareAdvice, .recommendation, .forecast].contains(topic) || topic == .opinions && !reading.has(.opinion)
-            || topic == .candyStock && !reading.has(.candies)
-        let losesPlace = topic == .destinations && !reading.places.isEmpty
-        return !isSpecial && !losesPlace && count(unread) < count(reading.terms)
+        let isUnrelated =
+            [.fareAdvice, .recommendation, .forecast].contains(topic) || (topic == .comments && !question.has(.opinion))
+            || (topic == .candyStock && !question.has(.candies))
+        let losesPlace = topic == .destinations && !question.places.isEmpty
+        return !isUnrelated && !losesPlace && count(unconsumed) < count(question.terms)
     }
 }

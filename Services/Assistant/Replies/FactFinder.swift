@@ -32,7 +32,7 @@ final class FactFinder: Sendable {
             return .success(fact)
         } catch {
             // The default message recommends another login, which would not help the user.
-            if case .refused(let why) = error, why.contains("'\(key)'") {
+            if case .refused(let reason) = error, reason.contains("'\(key)'") {
                 return .failure(.refused("the assistant may not ask \(key). Import this version's definitions"))
             }
             return .failure(error)

@@ -42,7 +42,7 @@ extension Wording {
     func fareNotes(_ request: Request, _ bases: [String: FareBasis]) -> [String] {
         switch request {
         case .price(let price): price.places.compactMap { note(bases[$0] ?? .standard, to: $0) }
-        case .petTax, .destinations(.fares), .destinations(.cheapest), .destinations(.dearest): [ownFareNote]
+        case .petTax, .destinations(.fares), .destinations(.cheapest), .destinations(.mostExpensive): [ownFareNote]
         default: []
         }
     }

@@ -54,7 +54,7 @@ struct KnownNumbers {
 
     /// Whether all numbers in a text are known. Non-ASCII digits fail the check, and so do number words that the
     /// question doesn't contain.
-    func cover(_ text: String) -> Bool {
+    func containsAllNumbers(in text: String) -> Bool {
         let hasOtherDigits = text.unicodeScalars.contains { !$0.isASCII && $0.properties.numericType != nil }
         if hasOtherDigits { return false }
         let words = Set(Word.of(text).map(\.folded))
@@ -69,7 +69,7 @@ struct KnownNumbers {
         var tokens: [String] = []
         var token: String = ""
         for character in text + " " {
-            if character.isASCII, character.isNumber || ".,".contains(character) && !token.isEmpty {
+            if character.isASCII, character.isNumber || (".,".contains(character) && !token.isEmpty) {
                 token.append(character)
             } else if !token.isEmpty {
                 while token.last == "." || token.last == "," { token.removeLast() }

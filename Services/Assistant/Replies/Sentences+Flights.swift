@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloTime
 
 extension Sentences {
-    private static let mostFlights = 10
+    private static let maxFlights = 10
 
     /// A flight of a reply.
     private struct Departure {
@@ -40,7 +40,7 @@ extension Sentences {
     private mutating func flights(
         _ found: [Departure], _ request: Request.Flights, _ scope: String, at index: Int
     ) -> String {
-        let isWhole = facts[index].nextPage == nil
+        let isComplete = facts[index].nextPage == nil
         let kind =
             switch request.filter {
             case .all: localized("flights", "vuelos")
@@ -50,7 +50,7 @@ extension Sentences {
             }
         let name = (request.days == nil ? localized("upcoming ", "próximos ") : "") + kind + scope
         guard let first = found.first else {
-            return isWhole
+            return isComplete
                 ? localized("There are no \(name).", "No hay \(name).")
                 : localized(
                     "The first of the many flights include no \(name). Ask for fewer days.",
@@ -58,11 +58,11 @@ extension Sentences {
         }
         if request.view == .first { return sentence(first) }
         let count =
-            (isWhole ? "" : localized("at least ", "al menos "))
+            (isComplete ? "" : localized("at least ", "al menos "))
             + words.count(derive("flights", found.count, at: index))
         let heading = "\(name.capitalisedFirst): \(count)."
         if request.view == .count { return heading }
-        let shown = found.prefix(Self.mostFlights).map { sentence($0) }
+        let shown = found.prefix(Self.maxFlights).map { sentence($0) }
         let more = found.count > shown.count ? [localized("Others follow.", "Siguen otros.")] : []
         return ([heading] + shown + more).joined(separator: " ")
     }

@@ -80,16 +80,16 @@ extension Sentences {
         let start = localized("We fly to ", "Volamos a ")
         switch listing {
         case .cheapest: return localized("The cheapest is \(rate(first)).", "El más barato es \(rate(first)).")
-        case .dearest: return localized("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
-        case .names: return start + some(sorted.map(\.destination))
-        case .fares: return start + some(sorted.map(rate))
+        case .mostExpensive: return localized("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
+        case .names: return start + truncatedList(sorted.map(\.destination))
+        case .fares: return start + truncatedList(sorted.map(rate))
         case .petTaxes:
             let taxes = sorted.map { "\($0.destination) \(money($0.petTax))" }
-            return localized("The tax on a pet: ", "El impuesto por mascota: ") + some(taxes)
+            return localized("The tax on a pet: ", "El impuesto por mascota: ") + truncatedList(taxes)
         case .count:
             let count = words.count(derive("destinations", sorted.count, at: result.index))
             return localized("Destinations: \(count). ", "Destinos: \(count). ") + start
-                + some(sorted.map(\.destination))
+                + truncatedList(sorted.map(\.destination))
         }
     }
 
@@ -100,7 +100,7 @@ extension Sentences {
     }
 
     /// The first twenty entries of a list, to the end of the sentence.
-    func some(_ entries: [String]) -> String {
+    func truncatedList(_ entries: [String]) -> String {
         entries.prefix(20).joined(separator: ", ")
             + (entries.count > 20 ? localized(", and others.", " y otros.") : ".")
     }

@@ -15,17 +15,18 @@ extension Sentences {
         return text.map { isRebuilding ? warning + $0 : $0 }
     }
 
-    mutating func figures(_ result: Result<Report>, _ query: ReportQuery, _ figures: Request.Figures) -> String {
+    mutating func statistics(_ result: Result<Report>, _ query: ReportQuery, _ statistics: Request.Statistics) -> String
+    {
         let report = result.value
-        let isMoney = figures.measures == [.takings]
+        let isMoney = statistics.measures == [.revenue]
         for part in [report] + (report.periods ?? []) where part.revenue != part.totalCollected {
             facts[result.index].derived["revenue" + (part.from.map { "_\($0)" } ?? "")] = part.revenue
         }
         let text: String
-        switch figures.view {
-        case .totals: text = measures(figures.measures, of: report) + "."
+        switch statistics.view {
+        case .totals: text = measures(statistics.measures, of: report) + "."
         case .series(let unit):
-            let parts = (report.periods ?? []).map { "\(name(of: $0, unit)): \(measures(figures.measures, of: $0))" }
+            let parts = (report.periods ?? []).map { "\(name(of: $0, unit)): \(measures(statistics.measures, of: $0))" }
             text = parts.joined(separator: "; ") + "."
         case .byDestination: text = ranking(report, isMoney: isMoney, count: nil, isLeast: false)
         case .extreme(let unit, let isLeast): text = extreme(report, unit, isMoney: isMoney, isLeast: isLeast)
@@ -41,10 +42,10 @@ extension Sentences {
     }
 
     private func measures(_ measures: [Request.Measure], of report: Report) -> String {
-        measures.map { figure($0, of: report) }.joined(separator: ", ")
+        measures.map { statistic($0, of: report) }.joined(separator: ", ")
     }
 
-    private func figure(_ measure: Request.Measure, of report: Report) -> String {
+    private func statistic(_ measure: Request.Measure, of report: Report) -> String {
         func count(_ number: Int, _ english: String, _ spanish: String) -> String {
             words.count(number) + " " + localized(english, spanish)
         }
@@ -55,7 +56,7 @@ extension Sentences {
             ? count(1, "cancellation or exchange", "cancelación o cambio")
             : count(cancelled, "cancellations or exchanges", "cancelaciones o cambios")
         switch measure {
-        case .takings: return money(report.revenue) + localized(" of revenue", " de ingresos")
+        case .revenue: return money(report.revenue) + localized(" of revenue", " de ingresos")
         case .bookings: return words.count(report.bookingsConfirmed, "booking", "reserva")
         case .tax: return money(report.taxCollected) + localized(" of taxes", " de impuestos")
         case .cancellations: return cancellations
@@ -89,14 +90,14 @@ extension Sentences {
         func value(_ part: Report) -> Int {
             (isMoney ? part.revenue : part.bookingsConfirmed) * (isLeast ? -1 : 1)
         }
-        guard report.bookingsConfirmed > 0 || isMoney && report.revenue != 0,
+        guard report.bookingsConfirmed > 0 || (isMoney && report.revenue != 0),
             let part = report.periods?.max(by: { value($0) < value($1) })
         else {
             return noBookings
         }
-        let figures = measures([.bookings, .takings], of: part)
+        let statistics = measures([.bookings, .revenue], of: part)
         return name(of: part, unit) + localized(" had ", " tuvo ") + wording.extreme(isMoney, isLeast)
-            + " (\(figures))."
+            + " (\(statistics))."
     }
 
     /// The average of a booking, or of a day, week or month.
@@ -117,8 +118,8 @@ extension Sentences {
         let amount =
             Int((Double(unit == nil ? report.totalCollected : report.revenue) / units / Double(step)).rounded()) * step
         let bookings = Int((Double(report.bookingsConfirmed) / units).rounded())
-        let figure = derive(isMoney ? "amount" : "bookings", isMoney ? amount : bookings, at: result.index)
-        let text = isMoney ? money(figure) : words.count(figure) + localized(" bookings", " reservas")
+        let statistic = derive(isMoney ? "amount" : "bookings", isMoney ? amount : bookings, at: result.index)
+        let text = isMoney ? money(statistic) : words.count(statistic) + localized(" bookings", " reservas")
         return text + localized(" a \(each) on average", " por \(each) en promedio")
     }
 
@@ -134,7 +135,7 @@ extension Sentences {
             return "\(line.destination) (\(bookings), \(money(line.collected)))"
         }
         if lines.isEmpty { return noBookings }
-        if count == nil { return some(lines) }
+        if count == nil { return truncatedList(lines) }
         let had = localized(" had ", lines.count == 1 ? " tuvo " : " tuvieron ") + wording.extreme(isMoney, isLeast)
         let among = isLeast ? localized(", of the destinations with bookings", ", de los destinos con reservas") : ""
         return lines.joined(separator: ", ") + had + among + "."
@@ -150,7 +151,7 @@ extension Sentences {
     }
 
     /// Summarises passengers' comments. The totals are reliable, although single comments may be misclassified.
-    func opinions(_ report: Report, _ query: ReportQuery) -> String {
+    func comments(_ report: Report, _ query: ReportQuery) -> String {
         guard let comments = report.comments else {
             return heading(query) + localized("nobody has written a comment.", "nadie ha escrito un comentario.")
         }

@@ -21,7 +21,7 @@ struct Sentences {
 
     /// - Returns: nil if a reply can't be read.
     mutating func answer(_ request: Request) -> String? {
-        if facts.contains(where: \.isNotFound) { return missing(request) }
+        if facts.contains(where: \.isNotFound) { return notFound(request) }
         switch request {
         case .price(let price): return prices(price)
         case .petTax: return each(Destination.self) { $0.rates($1.value) }
@@ -32,10 +32,10 @@ struct Sentences {
             let isByNumber = facts.first?.value(BookingStatus.self)?.id != id
             return each(BookingStatus.self) { $0.booking($1, named: isByNumber ? "\($1.value.number)" : $1.value.id) }
         case .customer: return each(CustomerAnswer.self) { $0.customer($1.value) }
-        case .figures(let figures): return reports { $0.figures($1, $2, figures) }
-        case .opinions: return reports { $0.opinions($1.value, $2) }
+        case .statistics(let statistics): return reports { $0.statistics($1, $2, statistics) }
+        case .comments: return reports { $0.comments($1.value, $2) }
         case .recommendation: return reports { $0.recommendation($1.value, $2) }
-        case .forecast(let outlook): return each(Forecast.self) { $0.forecast($1, outlook) }
+        case .forecast(let options): return each(Forecast.self) { $0.forecast($1, options) }
         case .candyStock: return each(Advice.self) { $0.candyStock($1.value) }
         case .fareAdvice(let places): return each(Advice.self) { $0.fareAdvice($1.value, places) }
         }
@@ -60,12 +60,12 @@ struct Sentences {
     }
 
     /// Adds a computed figure to a fact, and returns it.
-    mutating func derive(_ name: String, _ figure: Int, at index: Int) -> Int {
-        facts[index].derived[name] = figure
-        return figure
+    mutating func derive(_ name: String, _ value: Int, at index: Int) -> Int {
+        facts[index].derived[name] = value
+        return value
     }
 
-    private func missing(_ request: Request) -> String {
+    private func notFound(_ request: Request) -> String {
         switch request {
         case .flight(let id): localized("I find no flight \(id).", "No encuentro el vuelo \(id).")
         case .booking(let id) where Int(id) != nil:
@@ -99,8 +99,8 @@ struct Sentences {
                     "Booking \(id) was exchanged for a new booking.",
                     "La reserva \(id) se cambió por una reserva nueva.")
             case .rejected:
-                let why = outcome.rawReason.map { LocalizedText(reason: $0)(in: words.language) } ?? ""
-                return localized("Booking \(id) was rejected: \(why).", "La reserva \(id) fue rechazada: \(why).")
+                let reason = outcome.rawReason.map { LocalizedText(reason: $0)(in: words.language) } ?? ""
+                return localized("Booking \(id) was rejected: \(reason).", "La reserva \(id) fue rechazada: \(reason).")
             }
         }
     }

@@ -26,16 +26,16 @@ extension Request {
             return flights.places.orAll.map { .flights(FlightsQuery(destination: $0, days: days)) }
         case .booking(let id): return [.booking(BookingQuery(requestID: id))]
         case .customer(let email): return [.customer(CustomerQuery(email: email))]
-        case .figures(let figures): return figures.scope.reports(by: figures.view.parts)
-        case .opinions(let scope): return scope.reports(by: nil)
+        case .statistics(let statistics): return statistics.scope.reports(by: statistics.view.parts)
+        case .comments(let scope): return scope.reports(by: nil)
         case .recommendation(let days): return Scope(periods: days.map { [$0] } ?? []).reports(by: nil)
-        case .forecast(let outlook):
+        case .forecast(let options):
             let days =
-                switch outlook.span {
+                switch options.span {
                 case .days(let count): count
                 case .day(let day): day.daysSince1970 - today.daysSince1970 + 1
                 }
-            return outlook.places.orAll.map { .forecast(ForecastQuery(days: days, destination: $0)) }
+            return options.places.orAll.map { .forecast(ForecastQuery(days: days, destination: $0)) }
         case .candyStock, .fareAdvice: return [.advice]
         }
     }
@@ -51,7 +51,7 @@ extension Request.Scope {
     }
 }
 
-extension Request.Figures.View {
+extension Request.Statistics.View {
     /// The unit into which the report is divided.
     var parts: ReportUnit? {
         switch self {

@@ -10,11 +10,11 @@ enum Request: Sendable, Equatable {
     case flights(Flights)
     case booking(id: String)
     case customer(email: String)
-    case figures(Figures)
-    case opinions(Scope)
+    case statistics(Statistics)
+    case comments(Scope)
     /// The destination that most people chose in these days; nil for all time.
     case recommendation(ClosedRange<Day>?)
-    case forecast(Outlook)
+    case forecast(ForecastOptions)
     case candyStock
     /// Which fares to change, of these destinations or of all.
     case fareAdvice([String])
@@ -32,7 +32,7 @@ enum Request: Sendable, Equatable {
         var hasPromotion = false
     }
 
-    enum Listing: Sendable, CaseIterable { case names, count, fares, petTaxes, cheapest, dearest }
+    enum Listing: Sendable, CaseIterable { case names, count, fares, petTaxes, cheapest, mostExpensive }
 
     struct Flights: Sendable, Equatable {
         enum View: Sendable, CaseIterable { case list, first, count }
@@ -54,7 +54,7 @@ enum Request: Sendable, Equatable {
         var periods: [ClosedRange<Day>] = []
     }
 
-    struct Figures: Sendable, Equatable {
+    struct Statistics: Sendable, Equatable {
         /// The views from `extreme` on have one measure: takings or bookings.
         enum View: Sendable, Equatable {
             case totals
@@ -77,11 +77,11 @@ enum Request: Sendable, Equatable {
 
     /// What a report counts.
     enum Measure: Sendable, CaseIterable {
-        case takings, bookings, tax, cancellations, refunds, rejections, children, candies, pets, promotions
+        case revenue, bookings, tax, cancellations, refunds, rejections, children, candies, pets, promotions
         case discounts, points, customers
     }
 
-    struct Outlook: Sendable, Equatable {
+    struct ForecastOptions: Sendable, Equatable {
         enum Span: Sendable, Equatable {
             /// So many days, today included.
             case days(Int)
@@ -89,10 +89,10 @@ enum Request: Sendable, Equatable {
         }
 
         /// The most days of a forecast.
-        static let longest = 60
+        static let maxDays = 60
 
         var places: [String]
         var span = Span.days(28)
-        var isAboutTakings = false
+        var isAboutRevenue = false
     }
 }

@@ -25,14 +25,15 @@ struct Wording {
         case .booking(let id): localized("what is the status of booking \(id)", "cuál es el estado de la reserva \(id)")
         case .customer(let email):
             localized("how many points and bookings does \(email) have", "cuántos puntos y reservas tiene \(email)")
-        case .figures(let figures): self.figures(figures) + to(figures.scope.places) + during(figures.scope.periods)
-        case .opinions(let scope):
+        case .statistics(let statistics):
+            self.statistics(statistics) + to(statistics.scope.places) + during(statistics.scope.periods)
+        case .comments(let scope):
             localized("what do passengers think", "qué opinan los pasajeros")
                 + list(scope.places, after: localized("of", "de")) + during(scope.periods)
         case .recommendation(let days):
             localized("which destination do you recommend", "qué destino recomienda")
                 + (days.map { localized(" by the bookings", " según las reservas") + during([$0]) } ?? "")
-        case .forecast(let outlook): forecast(outlook)
+        case .forecast(let options): forecast(options)
         case .candyStock: localized("how many candies should we buy", "cuántos dulces debemos comprar")
         case .fareAdvice(let places):
             localized("should we adjust the fares", "debemos ajustar las tarifas") + to(places)
@@ -67,7 +68,7 @@ struct Wording {
             localized(
                 "what is the tax on a pet for each destination", "cuál es el impuesto por mascota de cada destino")
         case .cheapest: localized("which is the cheapest destination", "cuál es el destino más barato")
-        case .dearest: localized("which is the most expensive destination", "cuál es el destino más caro")
+        case .mostExpensive: localized("which is the most expensive destination", "cuál es el destino más caro")
         }
     }
 
@@ -102,17 +103,17 @@ struct Wording {
         return start + to(request.places) + during([days])
     }
 
-    private func forecast(_ outlook: Request.Outlook) -> String {
+    private func forecast(_ options: Request.ForecastOptions) -> String {
         let start =
-            outlook.isAboutTakings
+            options.isAboutRevenue
             ? localized("how much do we expect to sell", "cuánto esperamos vender")
             : localized("how many bookings do we expect", "cuántas reservas esperamos")
         let span =
-            switch outlook.span {
+            switch options.span {
             case .days(let count): localized(" in the next \(count) days", " en los próximos \(count) días")
-            case .day(let day): during([day.alone])
+            case .day(let day): during([day.asRange])
             }
-        return start + to(outlook.places) + span
+        return start + to(options.places) + span
     }
 
     // MARK: Places and days

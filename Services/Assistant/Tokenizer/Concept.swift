@@ -8,7 +8,7 @@ enum Concept: Sendable {
     case how, when, place, list, status, summary, total
 
     // Prices.
-    case price, base, tax, pet, promotion, saving, cheapest, dearest
+    case price, base, tax, pet, promotion, saving, cheapest, mostExpensive
     /// One kind of pet. The statistics don't tell them apart.
     case species
     /// Taking something along.
@@ -26,13 +26,13 @@ enum Concept: Sendable {
     /// Those whose number follows: `a family of 4`, `somos 4`.
     case party
     /// What the asker has or may do: `do I`, `puedo`. The statistics don't know that.
-    case asker
+    case user
     /// A verb that may tell the assistant to do something, which it never does.
-    case order
+    case imperative
 
     // The business.
     /// Money that came in.
-    case takings
+    case revenue
     case selling
     /// A verb whose object gives the meaning: `make`, `generar`.
     case making
@@ -48,7 +48,7 @@ enum Concept: Sendable {
 }
 
 /// How a preposition ties a term to the rest of the question.
-enum Link: Sendable {
+enum Preposition: Sendable {
     /// `to`, `a`
     case to
     /// `for`, `para`
@@ -57,17 +57,17 @@ enum Link: Sendable {
     case from, with, without, per
 
     /// The links that change nothing unless a topic gives them a meaning. Every other one must be read.
-    static let plain: Set<Link?> = [nil, .to, .toward, .of, .within]
+    static let neutral: Set<Preposition?> = [nil, .to, .toward, .of, .within]
 
     /// The link that a word begins.
     init?(_ word: String) {
-        guard let link = Self.words[word] else { return nil }
-        self = link
+        guard let preposition = Self.words[word] else { return nil }
+        self = preposition
     }
 
     private static let words = Dictionary(
         uniqueKeysWithValues: [
-            Link.to: "to into a al hasta",
+            Preposition.to: "to into a al hasta",
             .toward: "for towards toward para pa hacia rumbo",
             .of: "of about de del sobre",
             .within: "in on at during over en durante",
@@ -75,5 +75,5 @@ enum Link: Sendable {
             .with: "with including plus con incluyendo",
             .without: "without no not nor dont excluding before sin ni",
             .per: "per by each every por cada segun",
-        ].flatMap { link, names in names.entries.map { ($0, link) } })
+        ].flatMap { preposition, names in names.entries.map { ($0, preposition) } })
 }

@@ -11,11 +11,11 @@ enum FunctionWords {
 
     private static let allEnglish = Set((snowballEnglish + " " + moreEnglish).entries)
     private static let allSpanish = Set((snowballSpanish + " " + moreSpanish).entries)
-    private static let english = allEnglish.subtracting(turning)
-    private static let spanish = allSpanish.subtracting(turning)
+    private static let english = allEnglish.subtracting(modifiers)
+    private static let spanish = allSpanish.subtracting(modifiers)
 
-    /// These turn a meaning. A question with one is answered only if a ``Link``, a period or a concept reads it.
-    private static let turning = Set(
+    /// These turn a meaning. A question with one is answered only if a ``Preposition``, a period or a concept reads it.
+    private static let modifiers = Set(
         """
         from until with by each against between through before after above below under off up down again further once
         no nor not only same other few more most than when where why how who whom because while don t will should

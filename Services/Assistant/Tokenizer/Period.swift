@@ -45,7 +45,7 @@ extension Day {
         return first...last
     }
 
-    var alone: ClosedRange<Day> { self...self }
+    var asRange: ClosedRange<Day> { self...self }
     var wholeWeek: ClosedRange<Day> { advanced(by: -weekday)...advanced(by: 6 - weekday) }
     var wholeMonth: ClosedRange<Day> { advanced(by: 1 - day)...lastOfMonth }
 

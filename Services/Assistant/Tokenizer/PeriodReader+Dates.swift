@@ -35,11 +35,11 @@ extension PeriodReader {
         guard index < words.count else { return nil }
         let text = words[index].text
         index += 1
-        if let day = Day(text) { return Self.years ~= day.year ? day.alone : nil }
+        if let day = Day(text) { return Self.years ~= day.year ? day.asRange : nil }
         let parts = text.split(separator: "/").map { Int($0) ?? 0 }
         guard 2...3 ~= parts.count, parts.count == 2 || Self.years ~= parts[2] else { return nil }
         let (day, month) = parts[1] > 12 ? (parts[1], parts[0]) : (parts[0], parts[1])
-        return occurrence(in: parts.count == 3 ? parts[2] : nil) { Day(year: $0, month: month, day: day)?.alone }
+        return occurrence(in: parts.count == 3 ? parts[2] : nil) { Day(year: $0, month: month, day: day)?.asRange }
     }
 
     /// `Friday`, `last Monday`, `el viernes 4 de diciembre`
@@ -59,7 +59,7 @@ extension PeriodReader {
             case -1: ahead - 7
             default: looksAhead || ahead == 0 ? ahead : ahead - 7
             }
-        return today.advanced(by: offset).alone
+        return today.advanced(by: offset).asRange
     }
 
     /// `Q3`, `tercer trimestre de 2025`, `the first half of the year`
@@ -72,14 +72,14 @@ extension PeriodReader {
             guard let ordinal = Self.ordinals[word] else { return nil }
             index += 1
             number = ordinal
-            if take("half", "semestre") { length = 6 } else if !take("quarter", "trimestre") { return nil }
+            if accept("half", "semestre") { length = 6 } else if !accept("quarter", "trimestre") { return nil }
         }
         guard let number, number * length < 12 else { return nil }
         var year = attempt { $0.year() }
-        if year == nil, take("of the year", "del ano") { year = today.year }
+        if year == nil, accept("of the year", "del ano") { year = today.year }
         // `the first half of October`
         var rest = self
-        if year == nil, rest.take("of"), rest.month() != nil { return nil }
+        if year == nil, rest.accept("of"), rest.month() != nil { return nil }
         return occurrence(in: year) { Day(year: $0, month: 1, day: 1)?.months(length, from: number * length) }
     }
 
@@ -91,12 +91,12 @@ extension PeriodReader {
         guard let month = Self.months[word] else { return nil }
         index += 1
         let year = attempt { $0.year() }
-        return occurrence(in: year) { Day(year: $0, month: month, day: day)?.alone }
+        return occurrence(in: year) { Day(year: $0, month: month, day: day)?.asRange }
     }
 
     /// `November`, `el mes de octubre pasado`, `November 3`, `November 3 to 9`
     private mutating func month() -> ClosedRange<Day>? {
-        _ = take("mes de", "month of")
+        _ = accept("mes de", "month of")
         let before = direction()
         guard let month = Self.months[word] else { return nil }
         // `may` is a verb, too.
@@ -108,7 +108,9 @@ extension PeriodReader {
             return reader.dayOfMonth()
         }
         let last = attempt { reader -> Int? in
-            guard let day, reader.take("to", "through"), let last = reader.dayOfMonth(), last > day else { return nil }
+            guard let day, reader.accept("to", "through"), let last = reader.dayOfMonth(), last > day else {
+                return nil
+            }
             return Self.months[reader.word] == nil && reader.word != "of" ? last : nil
         }
         var year = attempt { $0.year() }
@@ -124,7 +126,7 @@ extension PeriodReader {
     }
 
     private mutating func wholeYear() -> ClosedRange<Day>? {
-        _ = take("ano", "year")
+        _ = accept("ano", "year")
         guard index < words.count, let year = Int(words[index].text), Self.years ~= year else { return nil }
         index += 1
         return Day(year: year, month: 1, day: 1)?.months(12, from: 0)
@@ -149,7 +151,7 @@ extension PeriodReader {
         skip("de", "del", "of", "in")
         if let days = attempt({ $0.wholeYear() }) { return days.lowerBound.year }
         let before = direction()
-        guard take("year", "ano"), let offset = before ?? directionAfterNoun() else { return nil }
+        guard accept("year", "ano"), let offset = before ?? directionAfterNoun() else { return nil }
         return today.year + offset
     }
 

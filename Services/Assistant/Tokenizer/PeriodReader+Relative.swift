@@ -22,25 +22,27 @@ extension PeriodReader {
     }
 
     mutating func relative() -> ClosedRange<Day>? {
-        attempt { $0.namedDay() } ?? attempt { $0.counted() } ?? attempt { $0.ago() } ?? attempt { $0.neighbour() }
-            ?? attempt { $0.present() }
+        attempt { $0.namedDay() } ?? attempt { $0.counted() } ?? attempt { $0.ago() } ?? attempt { $0.adjacentUnit() }
+            ?? attempt { $0.currentUnit() }
     }
 
     private mutating func namedDay() -> ClosedRange<Day>? {
-        if take("day before yesterday", "anteayer", "antier", "antes de ayer") { return today.advanced(by: -2).alone }
-        if take("day after tomorrow", "pasado manana") { return today.advanced(by: 2).alone }
-        _ = take("dia de")
-        if take("yesterday", "ayer") { return today.advanced(by: -1).alone }
-        if take("today", "hoy") { return today.alone }
+        if accept("day before yesterday", "anteayer", "antier", "antes de ayer") {
+            return today.advanced(by: -2).asRange
+        }
+        if accept("day after tomorrow", "pasado manana") { return today.advanced(by: 2).asRange }
+        _ = accept("dia de")
+        if accept("yesterday", "ayer") { return today.advanced(by: -1).asRange }
+        if accept("today", "hoy") { return today.asRange }
         // `la mañana` is the morning.
         let isMorning = ["la", "esta"].contains(wordBefore)
-        return !isMorning && take("tomorrow", "manana") ? today.advanced(by: 1).alone : nil
+        return !isMorning && accept("tomorrow", "manana") ? today.advanced(by: 1).asRange : nil
     }
 
     /// `los últimos 7 días`, `the next two weeks`
     private mutating func counted() -> ClosedRange<Day>? {
-        let isPast = take("ultimos", "ultimas", "last", "past", "previous")
-        guard isPast || take("proximos", "proximas", "siguientes", "next", "coming"), let count = count(),
+        let isPast = accept("ultimos", "ultimas", "last", "past", "previous")
+        guard isPast || accept("proximos", "proximas", "siguientes", "next", "coming"), let count = count(),
             let length = unit()?.days
         else { return nil }
         if isPast { return today.advanced(by: 1 - count * length)...today }
@@ -50,52 +52,52 @@ extension PeriodReader {
 
     /// `hace 3 días`, `two weeks ago`
     private mutating func ago() -> ClosedRange<Day>? {
-        let isSpanish = take("hace")
-        guard let count = count(), let unit = unit(), isSpanish || take("ago") else { return nil }
+        let isSpanish = accept("hace")
+        guard let count = count(), let unit = unit(), isSpanish || accept("ago") else { return nil }
         return whole(unit, -count)
     }
 
     /// `last month`, `la semana que viene`
-    private mutating func neighbour() -> ClosedRange<Day>? {
+    private mutating func adjacentUnit() -> ClosedRange<Day>? {
         var offset = direction()
         guard let unit = unit(), unit != .day else { return nil }
         if offset == nil { offset = directionAfterNoun() }
         guard let offset else { return nil }
         // `the last week of October` is not last week.
         var rest = self
-        if rest.take("of", "de", "del", "in"), rest.date() != nil || rest.unit() != nil { return nil }
+        if rest.accept("of", "de", "del", "in"), rest.date() != nil || rest.unit() != nil { return nil }
         if offset == 1 { daysAhead = unit.days }
         return whole(unit, offset)
     }
 
     /// `del mes`, `en lo que va del año`, `year to date`
-    private mutating func present() -> ClosedRange<Day>? {
-        if take("ytd") { return whole(.year, 0) }
+    private mutating func currentUnit() -> ClosedRange<Day>? {
+        if accept("ytd") { return whole(.year, 0) }
         let followsDay = Unit.day.names.contains(wordBefore)
-        let hasArticle = take("lo que va del", "lo que va de la", "lo que va de", "del", "de la", "of the")
-        guard let unit = unit(), hasArticle || take("to date") else { return nil }
+        let hasArticle = accept("lo que va del", "lo que va de la", "lo que va de", "del", "de la", "of the")
+        guard let unit = unit(), hasArticle || accept("to date") else { return nil }
         // `day of the week` is a weekday.
         if followsDay, unit == .week { return nil }
         var rest = self
-        let goesOn = rest.directionAfterNoun() != nil || rest.take("de", "del", "of") || rest.date() != nil
-        return goesOn ? nil : whole(unit, 0)
+        let continues = rest.directionAfterNoun() != nil || rest.accept("de", "del", "of") || rest.date() != nil
+        return continues ? nil : whole(unit, 0)
     }
 
     /// -1 for `last`, 0 for `this`, 1 for `next`.
     mutating func direction() -> Int? {
-        if take("last", "previous", "past", "ultimo", "ultima", "pasado", "pasada") { return -1 }
-        if take("next", "coming", "this coming", "proximo", "proxima", "siguiente") { return 1 }
-        return take("this", "current", "este", "esta", "presente") ? 0 : nil
+        if accept("last", "previous", "past", "ultimo", "ultima", "pasado", "pasada") { return -1 }
+        if accept("next", "coming", "this coming", "proximo", "proxima", "siguiente") { return 1 }
+        return accept("this", "current", "este", "esta", "presente") ? 0 : nil
     }
 
     mutating func directionAfterNoun() -> Int? {
-        if take("pasado", "pasada", "anterior") { return -1 }
-        if take("que viene", "entrante", "proximo", "proxima", "siguiente") { return 1 }
-        return take("actual", "en curso") ? 0 : nil
+        if accept("pasado", "pasada", "anterior") { return -1 }
+        if accept("que viene", "entrante", "proximo", "proxima", "siguiente") { return 1 }
+        return accept("actual", "en curso") ? 0 : nil
     }
 
     private mutating func count() -> Int? {
-        if take("a", "un", "una") { return 1 }
+        if accept("a", "un", "una") { return 1 }
         guard index < words.count, let count = words[index].number, 1...1_000 ~= count else { return nil }
         index += 1
         return count
@@ -103,7 +105,7 @@ extension PeriodReader {
 
     private mutating func unit() -> Unit? {
         for unit in Unit.allCases {
-            for name in unit.names where take(name) { return unit }
+            for name in unit.names where accept(name) { return unit }
         }
         return nil
     }
@@ -115,7 +117,7 @@ extension PeriodReader {
         }
         let week = today.advanced(by: 7 * offset).wholeWeek
         return switch unit {
-        case .day: today.advanced(by: offset).alone
+        case .day: today.advanced(by: offset).asRange
         case .week: week
         case .weekend: week.upperBound.advanced(by: -1)...week.upperBound
         case .month: months(1)

@@ -32,7 +32,7 @@ struct PeriodReader {
     }
 
     /// One period, which may be the end of a range.
-    private mutating func point() -> ClosedRange<Day>? {
+    private mutating func singlePeriod() -> ClosedRange<Day>? {
         skip("el", "la", "los", "las", "the")
         return attempt { $0.relative() } ?? attempt { $0.date() }
     }
@@ -40,27 +40,27 @@ struct PeriodReader {
     /// A period that may be one of several with a common year: `October and November 2025`.
     private mutating func listed() -> ClosedRange<Day>? {
         var rest = self
-        guard rest.point() != nil else { return nil }
-        if rest.namedYear == nil, rest.take("y", "and", "o", "or", "vs", "con", "with", "to"), rest.date() != nil {
+        guard rest.singlePeriod() != nil else { return nil }
+        if rest.namedYear == nil, rest.accept("y", "and", "o", "or", "vs", "con", "with", "to"), rest.date() != nil {
             impliedYear = rest.namedYear
         }
-        return point()
+        return singlePeriod()
     }
 
     /// `entre el 3 y el 9 de noviembre`, `from March to May`, `3 to 9 November`
     private mutating func range() -> ClosedRange<Day>? {
-        let isBetween = take("entre", "between")
+        let isBetween = accept("entre", "between")
         if !isBetween { skip("desde", "since", "from", "del", "de") }
         skip("el", "the")
         var first = self
         // The month may be given only once, after the second day.
-        let isBare = attempt { $0.point() } == nil
+        let isBare = attempt { $0.singlePeriod() } == nil
         guard let bare = isBare ? dayOfMonth() : 0 else { return nil }
-        guard isBetween ? take("y", "and") : take("hasta", "al", "a", "to", "until", "till", "through") else {
+        guard isBetween ? accept("y", "and") : accept("hasta", "al", "a", "to", "until", "till", "through") else {
             return nil
         }
         namedYear = nil
-        guard let last = point() else { return nil }
+        guard let last = singlePeriod() else { return nil }
         var start: Day?
         if isBare {
             let end = last.upperBound
@@ -70,7 +70,7 @@ struct PeriodReader {
             for year in [last.upperBound.year - 1, last.upperBound.year] {
                 var reader = first
                 reader.impliedYear = year
-                if let day = reader.point()?.lowerBound, day <= last.upperBound { start = day }
+                if let day = reader.singlePeriod()?.lowerBound, day <= last.upperBound { start = day }
             }
         }
         guard let start, start <= last.upperBound else { return nil }
@@ -78,7 +78,7 @@ struct PeriodReader {
         // Both ends have no year, and only the first has come: `from 1 to 30 November` in mid-November.
         if namedYear == nil, !looksAhead, let later = Self.aYearLater(start...last.upperBound) {
             first.impliedYear = nil
-            if later.contains(today), later.upperBound > today, isBare || first.point()?.lowerBound != start {
+            if later.contains(today), later.upperBound > today, isBare || first.singlePeriod()?.lowerBound != start {
                 return later
             }
         }
@@ -95,21 +95,21 @@ struct PeriodReader {
     /// `since July`, `hasta septiembre`, `before Friday`, `from Monday on`
     private mutating func openRange() -> ClosedRange<Day>? {
         defer { daysAhead = nil }
-        if take("desde", "since", "a partir de", "a partir del", "starting from", "starting") {
-            return point().flatMap { Day.span($0.lowerBound, Period.end) }
+        if accept("desde", "since", "a partir de", "a partir del", "starting from", "starting") {
+            return singlePeriod().flatMap { Day.span($0.lowerBound, Period.end) }
         }
-        if take("hasta", "until", "till", "up to", "up until", "through") {
-            return point().flatMap { Day.span(Period.beginning, $0.upperBound) }
+        if accept("hasta", "until", "till", "up to", "up until", "through") {
+            return singlePeriod().flatMap { Day.span(Period.beginning, $0.upperBound) }
         }
         if attempt({ $0.relative() }) != nil { return nil }
-        if take("antes de", "antes del", "before", "prior to") {
-            return point().flatMap { Day.span(Period.beginning, $0.lowerBound.advanced(by: -1)) }
+        if accept("antes de", "antes del", "before", "prior to") {
+            return singlePeriod().flatMap { Day.span(Period.beginning, $0.lowerBound.advanced(by: -1)) }
         }
-        if take("despues de", "despues del", "after") {
-            return point().flatMap { Day.span($0.upperBound.advanced(by: 1), Period.end) }
+        if accept("despues de", "despues del", "after") {
+            return singlePeriod().flatMap { Day.span($0.upperBound.advanced(by: 1), Period.end) }
         }
-        guard take("from", "de", "del"), let days = point() else { return nil }
-        let isOpen = take("onwards", "onward", "en adelante") || index == words.count - 1 && take("on")
+        guard accept("from", "de", "del"), let days = singlePeriod() else { return nil }
+        let isOpen = accept("onwards", "onward", "en adelante") || (index == words.count - 1 && accept("on"))
         return isOpen ? Day.span(days.lowerBound, Period.end) : nil
     }
 
@@ -129,7 +129,7 @@ struct PeriodReader {
     }
 
     /// Advances past the first of these phrases that stands here.
-    mutating func take(_ phrases: String...) -> Bool {
+    mutating func accept(_ phrases: String...) -> Bool {
         let first = word.utf8
         for phrase in phrases where !first.isEmpty && phrase.utf8.starts(with: first) {
             let parts = phrase.entries

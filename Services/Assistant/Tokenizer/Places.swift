@@ -22,8 +22,8 @@ struct Places {
     }
 
     private static func isNearly(_ word: Word, _ name: String) -> Bool {
-        word.folded == name
-            || word.folded.first == name.first && Text.isNearly(word.folded, name)
-                && Vocabulary.entry(of: word.folded) == nil
+        if word.folded == name { return true }
+        return word.folded.first == name.first && Text.isNearly(word.folded, name)
+            && Vocabulary.entry(of: word.folded) == nil
     }
 }

@@ -14,13 +14,13 @@ struct Term: Sendable, Equatable {
     /// Nil for words of the vocabulary, and for unknown ones.
     var value: Value?
     var concepts: Set<Concept> = []
-    var link: Link?
+    var preposition: Preposition?
     /// The number before it; 1 after an indefinite article.
     var count: Int?
     /// Whether it follows `which` or `qué`: the asker wants these things, not their number.
-    var isAsked = false
+    var isInterrogative = false
     /// Whether it follows `my` or `mi`.
-    var isOwn = false
+    var isPossessive = false
     /// Whether `and`, `or` or a comma stands between it and the term before.
     var isJoined = false
     /// Whether its concepts are those of a similar word. That is enough for a suggestion, but not for an answer.
@@ -34,12 +34,12 @@ struct Term: Sendable, Equatable {
     var email: String? { if case .email(let address) = value { address } else { nil } }
     var number: Int? { if case .number(let number) = value { number } else { nil } }
 
-    func isAbout(_ some: Concept...) -> Bool { !concepts.isDisjoint(with: some) }
+    func isAbout(_ wanted: Concept...) -> Bool { !concepts.isDisjoint(with: wanted) }
 
     /// Whether nothing before it turns its meaning, and it is no order.
-    var isPlain: Bool { Link.plain.contains(link) && count ?? 1 == 1 && !isAbout(.order) }
+    var isUnmodified: Bool { Preposition.neutral.contains(preposition) && count ?? 1 == 1 && !isAbout(.imperative) }
 }
 
 extension [Term] {
-    func has(_ some: Concept...) -> Bool { contains { !$0.concepts.isDisjoint(with: some) } }
+    func has(_ wanted: Concept...) -> Bool { contains { !$0.concepts.isDisjoint(with: wanted) } }
 }

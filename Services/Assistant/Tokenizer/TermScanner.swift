@@ -4,7 +4,7 @@ import CarameloLanguages
 /// Turns words into terms. Prepositions, numbers and articles go into the term that follows them.
 struct TermScanner {
     private(set) var terms: [Term] = []
-    private(set) var marks: Set<Reading.Mark> = []
+    private(set) var features: Set<TokenizedQuestion.Feature> = []
 
     private let words: [Word]
     private let places: Places
@@ -16,8 +16,8 @@ struct TermScanner {
     /// What is known of the next term.
     private var next = Term()
     /// The words of its link, its owner and its number.
-    private var linkWord = ""
-    private var ownWord = ""
+    private var prepositionWord = ""
+    private var possessiveWord = ""
     private var numberWord: String?
 
     init(_ question: String, places: Places, currency: Currency, today: Day) {
@@ -30,7 +30,7 @@ struct TermScanner {
     }
 
     mutating func scan() {
-        if Self.beginsFollowUp(words) { marks.insert(.followUp) }
+        if Self.beginsFollowUp(words) { features.insert(.followUp) }
         while index < words.count {
             index += step()
             guard words[index - 1].endsClause else { continue }
@@ -52,26 +52,26 @@ struct TermScanner {
         if isID(word) { return add(.id(word.text), length: 1) }
         if let length = currencyNames.lengthOfUnit(at: index, of: words) { return length }
         if let (concepts, length) = Vocabulary.phrase(at: words[index...]) {
-            if !concepts.isEmpty { words[index..<index + length].forEach { note($0, concepts) } }
+            if !concepts.isEmpty { words[index..<index + length].forEach { recordFeatures($0, concepts) } }
             return concepts.isEmpty ? length : add(concepts, length: length)
         }
         if let number = word.number {
             endNumber()
             next.count = number
             numberWord = word.text
-        } else if let link = Link(word.folded), !(isEnglish && word.folded == "a") {
-            begin(link, word)
+        } else if let preposition = Preposition(word.folded), !(isEnglish && word.folded == "a") {
+            begin(preposition, word)
         } else if var concepts = Vocabulary.entry(of: word.folded)?.concepts {
-            note(word, concepts)
-            if word.isPastVerb(about: concepts) { concepts.remove(.order) }
+            recordFeatures(word, concepts)
+            if word.isPastVerb(about: concepts) { concepts.remove(.imperative) }
             if word.isFutureVerb { terms.append(Term(text: word.text, concepts: [.will])) }
             if !concepts.isEmpty { return add(concepts, length: 1) }
         } else if isFunctionWord {
-            note(word, [])
+            recordFeatures(word, [])
             readFunctionWord(word.folded)
         } else {
-            let isTurning = Language.allCases.contains { FunctionWords.has(word.folded, in: $0) }
-            let (concepts, isGuess) = isTurning ? ([], false) : Vocabulary.concepts(near: word.folded)
+            let isModifier = Language.allCases.contains { FunctionWords.has(word.folded, in: $0) }
+            let (concepts, isGuess) = isModifier ? ([], false) : Vocabulary.concepts(near: word.folded)
             next.isGuess = isGuess
             return add(concepts, length: 1)
         }
@@ -98,33 +98,33 @@ struct TermScanner {
         }
         let isCode = word.text.count >= 5 && word.text.allSatisfy(\.isUppercase)
         return Int(word.text) != nil || word.text.contains { "-_".contains($0) }
-            || isCode && words.contains { $0.text.contains(where: \.isLowercase) }
+            || (isCode && words.contains { $0.text.contains(where: \.isLowercase) })
     }
 
-    private mutating func note(_ word: Word, _ concepts: Set<Concept>) {
-        marks.formUnion(word.marks(about: concepts))
+    private mutating func recordFeatures(_ word: Word, _ concepts: Set<Concept>) {
+        features.formUnion(word.features(about: concepts))
     }
 
     // MARK: The small words
 
-    private mutating func begin(_ link: Link, _ word: Word) {
+    private mutating func begin(_ preposition: Preposition, _ word: Word) {
         endPhrase()
         // `por un vuelo` is `for a flight`, `por vuelo` is `per flight`.
         let following = index + 1 < words.count ? words[index + 1].folded : ""
         let isFor = word.folded == "por" && ["un", "una", "el", "la", "los", "las", "mi"].contains(following)
-        next.link = isFor ? .toward : link
-        linkWord = word.text
+        next.preposition = isFor ? .toward : preposition
+        prepositionWord = word.text
     }
 
     private mutating func readFunctionWord(_ word: String) {
         endNumber()
-        let staysAsked = next.isAsked && word == "se" && terms.isEmpty
-        next.isAsked = staysAsked || ["which", "what", "que", "cual", "cuales"].contains(word)
+        let staysAsked = next.isInterrogative && word == "se" && terms.isEmpty
+        next.isInterrogative = staysAsked || ["which", "what", "que", "cual", "cuales"].contains(word)
         switch word {
         case "a", "an", "un", "una": next.count = 1
         case "my", "mi", "mis":
-            next.isOwn = true
-            ownWord = word
+            next.isPossessive = true
+            possessiveWord = word
         case "and", "or", "y", "e", "o", "u", "but", "pero":
             endPhrase()
             next.isJoined = true
@@ -138,13 +138,13 @@ struct TermScanner {
         numberWord = nil
         next.count = nil
         // `Which one is cheaper?`
-        if number != 1 || next.link != nil { append(text) { $0.value = .number(number) } }
+        if number != 1 || next.preposition != nil { append(text) { $0.value = .number(number) } }
     }
 
     /// Keeps a preposition that turns a meaning but has no term: `Where do you fly from?`
     private mutating func endPhrase() {
         endNumber()
-        if !Link.plain.contains(next.link) { terms.append(Term(text: linkWord)) }
+        if !Preposition.neutral.contains(next.preposition) { terms.append(Term(text: prepositionWord)) }
         next = Term(isJoined: next.isJoined)
     }
 
@@ -159,7 +159,7 @@ struct TermScanner {
 
     private mutating func add(_ concepts: Set<Concept>, length: Int) -> Int {
         // In `no llevo mascota` the negation belongs to the pet.
-        if next.link == .without, !concepts.isDisjoint(with: [.bringing, .asker]) {
+        if next.preposition == .without, !concepts.isDisjoint(with: [.bringing, .user]) {
             terms.append(Term(text: text(length), concepts: concepts))
         } else {
             append(text(length)) { $0.concepts = concepts }
@@ -170,12 +170,16 @@ struct TermScanner {
     private mutating func append(_ text: String, _ fill: (inout Term) -> Void) {
         var term = next
         fill(&term)
-        let parts = [Link.plain.contains(term.link) ? nil : linkWord, term.isOwn ? ownWord : nil, numberWord, text]
+        let parts = [
+            Preposition.neutral.contains(term.preposition) ? nil : prepositionWord,
+            term.isPossessive ? possessiveWord : nil, numberWord, text,
+        ]
         term.text = parts.compactMap(\.self).joined(separator: " ")
         // In `without a pet or the promotion` one preposition has two terms.
-        if term.isJoined, term.link == nil, let last = terms.last {
+        if term.isJoined, term.preposition == nil, let last = terms.last {
             let areOptions = last.isAbout(.pet, .promotion) && term.isAbout(.pet, .promotion)
-            if areOptions || last.place != nil && term.place != nil { term.link = last.link }
+            let arePlaces = last.place != nil && term.place != nil
+            if areOptions || arePlaces { term.preposition = last.preposition }
         }
         terms.append(term)
         next = Term()

@@ -32,7 +32,7 @@ extension Vocabulary {
         ([.promotion], "promotion~ promo~ promotional discount*"),
         ([.saving], "save* savings"),
         ([.cheapest], "cheap cheaper cheapest least_expensive less_expensive affordable inexpensive"),
-        ([.dearest], "dearest expensive priciest costliest"),
+        ([.mostExpensive], "dearest expensive priciest costliest"),
         ([.bringing], "bring* take* carry* along add* include* use* apply* applied"),
         ([.flight], "flight~ plane~ departures schedule~ timetable"),
         ([.ticket], "ticket~"),
@@ -52,18 +52,18 @@ extension Vocabulary {
         ([.children], "child children kid~ infant~ baby babies minors"),
         ([.customers], "customer~ client~"),
         ([.booking], "booking~ booked reservation~ reserved request~ orders purchases"),
-        ([.booking, .order], "book reserve"),
+        ([.booking, .imperative], "book reserve"),
         ([.cancelled], "cancelled canceled cancellation~ cancelation~"),
-        ([.cancelled, .order], "cancel"),
+        ([.cancelled, .imperative], "cancel"),
         ([.refund], "refund*"),
         ([.rejected], "reject* rejection~ refused declined"),
         ([.points], "point~ loyalty miles"),
         ([.candies], "candy candies sweets"),
         ([.party], "family group party"),
         ([.speaker], "me_and myself_and"),
-        ([.asker], "do_i did_i have_i am_i i_have can allowed"),
+        ([.user], "do_i did_i have_i am_i i_have can allowed"),
         (
-            [.takings],
+            [.revenue],
             """
             revenue~ takings sales income turnover money earnings invoiced billed collect* take_in took_in bring_in
             brought_in

@@ -32,7 +32,7 @@ extension Vocabulary {
         ([.promotion], "promocion~ promocional descuento~ descontar* oferta~ rebaja~"),
         ([.saving], "ahorrar*"),
         ([.cheapest], "barato~ barata~ economico~ economica~ menos_caro menos_costoso"),
-        ([.dearest], "caro~ cara~ costoso~ costosa~"),
+        ([.mostExpensive], "caro~ cara~ costoso~ costosa~"),
         ([.bringing], "llevar* incluir* incluye incluyen incluido~ incluida~ usar* aplicar* agregar*"),
         ([.flight], "vuelo~ avion~ salidas horario~ itinerario~"),
         ([.ticket], "tiquete~ pasaje~ boleto~ billete~"),
@@ -49,18 +49,18 @@ extension Vocabulary {
         ([.children], "nino~ nina~ menores infante~ bebe~ hijo~ hija~"),
         ([.customers], "cliente~"),
         ([.booking], "reserva~ reservacion~ solicitud~ pedidos compras reservado~ reservada~"),
-        ([.booking, .order], "reservar*"),
+        ([.booking, .imperative], "reservar*"),
         ([.cancelled], "cancelacion~ cancelado~ cancelada~ cancelaron anulado~ anulada~ anulacion~ anularon"),
-        ([.cancelled, .order], "cancelar*"),
+        ([.cancelled, .imperative], "cancelar*"),
         ([.refund], "reembolsar* reembolsos devolucion~ devolver* devuelto"),
         ([.rejected], "rechazar* rechazos"),
         ([.points], "punto~ fidelidad lealtad millas"),
         ([.candies], "dulce~ caramelo~ golosina~"),
         ([.party], "somos familia grupo"),
         ([.speaker], "yo_y mi_y"),
-        ([.asker], "tengo llevo puedo puede pueden podemos permite permiten"),
+        ([.user], "tengo llevo puedo puede pueden podemos permite permiten"),
         (
-            [.takings],
+            [.revenue],
             """
             venta~ ingreso~ ingresar* recaudar* recaudacion facturacion facturo facture facturamos facturado facturaron
             facturar facturaremos dinero plata

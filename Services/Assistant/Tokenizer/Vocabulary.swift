@@ -11,7 +11,7 @@ enum Vocabulary {
         let language: Language
     }
 
-    private static let longestPhrase = 4
+    private static let maxPhraseLength = 4
 
     /// The entries as they are written, with the plurals. They take precedence over the forms of verbs.
     private static let listed = table { word, _ in
@@ -56,7 +56,7 @@ enum Vocabulary {
 
     /// The longest phrase of several words with which `words` begin.
     static func phrase(at words: ArraySlice<Word>) -> (concepts: Set<Concept>, length: Int)? {
-        for length in stride(from: min(longestPhrase, words.count), to: 1, by: -1) {
+        for length in stride(from: min(maxPhraseLength, words.count), to: 1, by: -1) {
             let key = words.prefix(length).map(\.folded).joined(separator: "_")
             if let entry = listed[key] { return (entry.concepts, length) }
         }
@@ -72,7 +72,8 @@ enum Vocabulary {
         let similar = listed.filter { known, _ in
             guard typed.first == known.utf8.first else { return false }
             // A short word with another ending or one more letter is mostly another word: `plant`, `vuelta`.
-            let isPlausible = typed.count > 6 || typed.last == known.utf8.last && typed.count <= known.utf8.count
+            let hasSameShape = typed.last == known.utf8.last && typed.count <= known.utf8.count
+            let isPlausible = typed.count > 6 || hasSameShape
             return isPlausible && Text.isNearly(word, known)
         }
         let meanings = Set(similar.values.map(\.concepts))

@@ -37,7 +37,7 @@ struct Word: Sendable, Equatable {
 
     private static func split(_ part: Substring, isAfterBooking: Bool) -> [Word] {
         if part.count == 1, signs.contains(part) { return [Word(text: String(part), folded: String(part))] }
-        var text = String(part.drop(while: isAround).reversed().drop(while: isAround).reversed())
+        var text = String(part.drop(while: isPunctuation).reversed().drop(while: isPunctuation).reversed())
         var following: [String] = []
         if let ending = ["'s", "'re", "'ve", "'d", "'m", "'ll"].first(where: text.lowercased().hasSuffix) {
             text = String(text.dropLast(ending.count))
@@ -48,7 +48,7 @@ struct Word: Sendable, Equatable {
         return (pieces + following).map { Word(text: $0, folded: Text.folded($0)) }.filter { !$0.folded.isEmpty }
     }
 
-    private static func isAround(_ character: Character) -> Bool { !character.isLetter && !character.isNumber }
+    private static func isPunctuation(_ character: Character) -> Bool { !character.isLetter && !character.isNumber }
 
     /// Whether the contract allows it as the id of a booking or a flight.
     var canBeID: Bool {

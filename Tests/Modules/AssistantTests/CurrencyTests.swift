@@ -24,8 +24,10 @@ import Testing
         #expect(english.text == "A journey to Madrid costs EUR 1,209.90 in all: fare EUR 1,200.00, taxes EUR 9.90.")
         #expect(try sample.answer("¿Cuánto cuesta ir a Madrid?", quote).text.contains("EUR 1.209,90"))
         let known = KnownNumbers(english.facts, questions: [])
-        #expect(known.cover("€1,209.90, of which 9,90 € are taxes"))
-        #expect(!known.cover("EUR 1,210") && !known.cover("EUR 9.09") && !known.cover("EUR 990"))
+        #expect(known.containsAllNumbers(in: "€1,209.90, of which 9,90 € are taxes"))
+        #expect(
+            !known.containsAllNumbers(in: "EUR 1,210") && !known.containsAllNumbers(in: "EUR 9.09")
+                && !known.containsAllNumbers(in: "EUR 990"))
     }
 
     @Test(arguments: [

@@ -47,7 +47,9 @@ import Testing
         let (text, facts) = try sample.answer("¿Cuándo sale el vuelo F7?", reply, offset: -5 * 3600)
         #expect(text.contains("sale el jueves, 31 de diciembre de 2026 a las 21:00 (UTC−5)"))
         #expect(try JSON.object(facts[0].json)["local_departure"]?.string == "2026-12-31 21:00 UTC−5")
-        #expect(!KnownNumbers([Fact(query: facts[0].query, reply: facts[0].reply)], questions: []).cover(text))
+        #expect(
+            !KnownNumbers([Fact(query: facts[0].query, reply: facts[0].reply)], questions: []).containsAllNumbers(
+                in: text))
     }
 
     @Test(

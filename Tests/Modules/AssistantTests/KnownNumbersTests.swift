@@ -17,21 +17,21 @@ import Testing
         "1,234,567.50 pesos and 1,200 bookings",
         "Más de 500, sí.", "310,4", "310.4.", "Ninguna cifra.", "dos veces",
     ])
-    func cover(text: String) { #expect(known.cover(text)) }
+    func accepts(text: String) { #expect(known.containsAllNumbers(in: text)) }
 
     @Test(arguments: [
         "1.234.568 pesos", "1.201 reservas", "12 %", "1.2", "1,20", "tres", "Half of them", "mil", "１２００", "½", "²",
         "500.5", "9.9", "1.234.567,51", "99999999999999999999999",
     ])
-    func refuse(text: String) { #expect(!known.cover(text)) }
+    func rejects(text: String) { #expect(!known.containsAllNumbers(in: text)) }
 
     @Test("ids of any length are read without harm, and known again", arguments: 1...40)
     func ids(length: Int) {
         for digit in ["1", "9"] {
             let id = String(repeating: digit, count: length)
             let question = "Has booking \(id) been confirmed?"
-            #expect(KnownNumbers([], questions: [question]).cover("Booking \(id) is confirmed."))
-            #expect(!KnownNumbers([], questions: []).cover("Booking \(id) is confirmed."))
+            #expect(KnownNumbers([], questions: [question]).containsAllNumbers(in: "Booking \(id) is confirmed."))
+            #expect(!KnownNumbers([], questions: []).containsAllNumbers(in: "Booking \(id) is confirmed."))
         }
     }
 }

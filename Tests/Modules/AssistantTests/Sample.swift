@@ -63,7 +63,7 @@ struct Sample {
         var sentences = Sentences(wording: wording(Language.of([question])), facts: facts, currency: currency)
         let answer = sentences.answer(request)
         let text = try #require(answer)
-        #expect(KnownNumbers(sentences.facts, questions: [question]).cover(text), "\(text)")
+        #expect(KnownNumbers(sentences.facts, questions: [question]).containsAllNumbers(in: text), "\(text)")
         return (text, sentences.facts)
     }
 }

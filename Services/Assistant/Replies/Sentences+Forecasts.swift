@@ -3,9 +3,9 @@ import CarameloLanguages
 
 /// Forecasts and advice.
 extension Sentences {
-    func forecast(_ result: Result<Forecast>, _ outlook: Request.Outlook) -> String {
+    func forecast(_ result: Result<Forecast>, _ options: Request.ForecastOptions) -> String {
         let forecast = result.value
-        let place = wording.to(outlook.places.isEmpty ? [] : [outlook.places[result.index]])
+        let place = wording.to(options.places.isEmpty ? [] : [options.places[result.index]])
         if forecast.historyDays == 0 {
             return localized(
                 "There are no bookings\(place) yet to base a forecast on.",
@@ -14,18 +14,19 @@ extension Sentences {
         var span = localized("In the coming \(forecast.days) days", "En los próximos \(forecast.days) días")
         var low = words.count(forecast.bookings.low)
         var high = words.count(forecast.bookings.high)
-        if case .day = outlook.span, let last = forecast.daily.last {
-            span = wording.period(last.day.alone).capitalisedFirst + ","
+        if case .day = options.span, let last = forecast.daily.last {
+            span = wording.period(last.day.asRange).capitalisedFirst + ","
             low = words.count(last.low)
             high = words.count(last.high)
         }
         let text = localized(
             "\(span) \(low) to \(high) bookings\(place) are expected",
             "\(span) se esperan de \(low) a \(high) reservas\(place)")
-        guard outlook.isAboutTakings else { return text + "." }
-        let least = money(forecast.collected.low)
-        let most = money(forecast.collected.high)
-        return text + localized(", which bring \(least) to \(most).", ", que traen de \(least) a \(most).")
+        guard options.isAboutRevenue else { return text + "." }
+        let lowAmount = money(forecast.collected.low)
+        let highAmount = money(forecast.collected.high)
+        return text
+            + localized(", which bring \(lowAmount) to \(highAmount).", ", que traen de \(lowAmount) a \(highAmount).")
     }
 
     func candyStock(_ advice: Advice) -> String {
@@ -47,13 +48,15 @@ extension Sentences {
         let others = places.filter { !(raised + promoted).contains($0) }
         var texts: [String] = []
         if !raised.isEmpty {
-            texts.append(localized("The fare could be higher to ", "La tarifa podría subir a ") + some(raised))
+            texts.append(localized("The fare could be higher to ", "La tarifa podría subir a ") + truncatedList(raised))
         }
         if !promoted.isEmpty {
-            texts.append(localized("A promotion would help for ", "Ayudaría una promoción para ") + some(promoted))
+            texts.append(
+                localized("A promotion would help for ", "Ayudaría una promoción para ") + truncatedList(promoted))
         }
         if !others.isEmpty {
-            texts.append(localized("I have no change to advise for ", "No aconsejo cambios para ") + some(others))
+            texts.append(
+                localized("I have no change to advise for ", "No aconsejo cambios para ") + truncatedList(others))
         }
         if !raised.isEmpty || !promoted.isEmpty {
             texts.append(

@@ -6,13 +6,13 @@ import Testing
 @testable import CarameloAssistant
 
 /// Whether the rules understand what people ask, without any model.
-@Suite("Questions") struct UnderstandingTests {
+@Suite("Questions") struct ParserTests {
     private let sample: Sample
 
     init() throws { sample = try Sample() }
 
     /// A query's body. Fields that are false may be omitted, and so may the default number of days.
-    private func meant(_ key: String, _ json: Data) throws -> NSDictionary {
+    private func normalizedBody(_ key: String, _ json: Data) throws -> NSDictionary {
         let body = try JSONSerialization.jsonObject(with: json) as? [String: Any] ?? [:]
         let filled = key == "query.forecast" ? body.merging(["days": 28]) { given, _ in given } : body
         return filled.filter { !($0.value is NSNull) && $0.value as? Bool != false } as NSDictionary
@@ -34,8 +34,8 @@ import Testing
                 #expect(sample.refusal(line.questions, line.language).suggestions.contains(line.expected), comment)
             default:
                 let message = request?.queries(today: sample.today).first?.message
-                let body = try message.map { try meant($0.key, Data($0.body)) }
-                let expected = try meant(line.kind, Data(line.expected.utf8))
+                let body = try message.map { try normalizedBody($0.key, Data($0.body)) }
+                let expected = try normalizedBody(line.kind, Data(line.expected.utf8))
                 #expect(message?.key == line.kind && body == expected, comment)
             }
         }
@@ -55,7 +55,7 @@ import Testing
             ("How much is a flight from Leticia?", "“from Leticia”"), ("How much is a hotel in Cali?", "“hotel”"),
             ("¿Cuántas reservas sin mascota hubo ayer?", "“sin mascota”"),
         ])
-    func obstacles(question: String, named: String) {
+    func unresolvedWords(question: String, named: String) {
         let detail = sample.refusal([question], .english).detail
         #expect(detail.contains(named), "\(detail)")
     }
@@ -65,6 +65,6 @@ import Testing
         let price = sample.interpret(["¿Cuánto cuesta ir a Cali con mi perro?"])
         #expect(Topic.allCases.filter { price.request(as: $0) != nil } == [.price])
         let vague = sample.interpret(["Cali yesterday"])
-        #expect(vague.request == nil && vague.request(as: .figures) != nil && vague.request(as: .price) == nil)
+        #expect(vague.request == nil && vague.request(as: .statistics) != nil && vague.request(as: .price) == nil)
     }
 }

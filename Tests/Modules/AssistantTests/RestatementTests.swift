@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloAssistant
 
 /// What the assistant says it has understood, and what it suggests, can be asked in turn.
-@Suite("Understood and suggested questions") struct UnderstoodTests {
+@Suite("Understood and suggested questions") struct RestatementTests {
     private func check(_ questions: [String], _ sample: Sample) {
         let request = sample.interpret(questions).request
         for language in Language.allCases {

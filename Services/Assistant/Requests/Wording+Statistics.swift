@@ -2,10 +2,10 @@ import CarameloContract
 
 extension Wording {
     /// The question about figures, without its places and days.
-    func figures(_ figures: Request.Figures) -> String {
-        let all = figures.measures.map(question).joined(separator: localized(" and ", " y "))
-        let isMoney = figures.measures == [.takings]
-        switch figures.view {
+    func statistics(_ statistics: Request.Statistics) -> String {
+        let all = statistics.measures.map(question).joined(separator: localized(" and ", " y "))
+        let isMoney = statistics.measures == [.revenue]
+        switch statistics.view {
         case .totals: return all
         case .series(let unit): return all + localized(" per ", " por ") + name(unit)
         case .byDestination: return all + localized(" per destination", " por destino")
@@ -48,7 +48,7 @@ extension Wording {
 
     private func question(_ measure: Request.Measure) -> String {
         switch measure {
-        case .takings: localized("how much did we sell", "cuánto vendimos")
+        case .revenue: localized("how much did we sell", "cuánto vendimos")
         case .bookings: localized("how many bookings were there", "cuántas reservas hubo")
         case .tax: localized("how much tax did we collect", "cuánto recaudamos de impuestos")
         case .cancellations: localized("how many bookings were cancelled", "cuántas reservas se cancelaron")
@@ -71,11 +71,11 @@ extension Wording {
 extension Wording {
     /// Says so if later cancellations reduce a figure of the answer.
     func reductionNotes(_ request: Request) -> [String] {
-        guard case .figures(let figures) = request, !figures.scope.periods.isEmpty else { return [] }
-        let fixed: [Request.Measure] = [.takings, .cancellations, .refunds, .rejections, .customers]
-        var showsRevenue = figures.measures.contains(.takings)
-        switch figures.view {
-        case .totals, .series, .average(.some): if figures.measures.allSatisfy(fixed.contains) { return [] }
+        guard case .statistics(let statistics) = request, !statistics.scope.periods.isEmpty else { return [] }
+        let fixed: [Request.Measure] = [.revenue, .cancellations, .refunds, .rejections, .customers]
+        var showsRevenue = statistics.measures.contains(.revenue)
+        switch statistics.view {
+        case .totals, .series, .average(.some): if statistics.measures.allSatisfy(fixed.contains) { return [] }
         case .extreme: showsRevenue = true
         case .byDestination, .ranking, .average(nil): showsRevenue = false
         }

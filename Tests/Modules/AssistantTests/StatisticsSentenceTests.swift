@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloAssistant
 
-@Suite("The sentences about prices and figures") struct FigureSentenceTests {
+@Suite("The sentences about prices and figures") struct StatisticsSentenceTests {
     private let sample: Sample
 
     init() throws { sample = try Sample() }
@@ -66,7 +66,7 @@ import Testing
         ("average bookings per day in October", "In October 2026: 20 bookings a day on average."),
         ("average price per booking", "In all: 15 pesos a booking on average."),
     ])
-    func figures(question: String, ending: String) throws {
+    func statistics(question: String, ending: String) throws {
         let text = try sample.answer(question, report).text
         #expect(text.hasSuffix(ending), "\(text)")
     }

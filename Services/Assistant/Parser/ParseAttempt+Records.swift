@@ -1,0 +1,46 @@
+/// Questions about one customer, booking or flight.
+extension ParseAttempt {
+    mutating func customer() -> Request? {
+        guard let email = consume(limit: 1, where: { $0.email != nil }).first?.email else { return nil }
+        // The reply counts bookings and doesn't list them.
+        let isCount = consume(.number, .total)
+        matchesTopic = question.has(.points) || isCount || !question.has(.booking, .flight, .ticket, .travel, .amount)
+        consume(.customers, .people, .points, .booking, .ticket, .flight, .travel, .status, .summary, .user, .making)
+        consume(.available, .bringing, .selling)
+        if question.has(.points) { consume(.amount) }
+        return .customer(email: email)
+    }
+
+    mutating func booking() -> Request? {
+        guard nounBeforeID?.has(.booking) != false, let id = consumeID() else { return nil }
+        matchesTopic = (nounBeforeID ?? question.terms).has(.booking, .ticket)
+        consume(.booking, .ticket, also: .with)
+        consume(.status, .price, .amount, .total, .cancelled, .rejected, .how, .list, .user, .number, .making, .summary)
+        consume(.flight, .travel, .place, .destinations, .departure, .will)
+        if question.has(.flight, .departure, .travel) { consume(.when) }
+        return .booking(id: id)
+    }
+
+    mutating func flight() -> Request? {
+        guard nounBeforeID?.has(.flight) != false, let id = consumeID() else { return nil }
+        matchesTopic = (nounBeforeID ?? question.terms).has(.flight, .seats, .departure, .full)
+        consume(.flight, .seats, also: .with)
+        consume(.full, .available, .departure, .when, .status, .number, .place, .destinations, .travel, .how, .will)
+        consume(.day, .total, .selling, .making, .user, .summary)
+        // The reply knows how many seats are taken, but not by whom, nor how many were given back.
+        if question.has(.number) { consume(.people, .booking) } else { consume(.cancelled) }
+        if question.has(.number, .available) { consume(.ticket) }
+        if question.has(.seats) { consume(.amount, .booking) }
+        return .flight(id: id)
+    }
+
+    private mutating func consumeID() -> String? {
+        consume(limit: 1) { $0.id != nil && (Preposition.neutral.contains($0.preposition) || $0.preposition == .with) }
+            .first?.id
+    }
+
+    /// The last word before the id that says what it belongs to; nil if there is none.
+    private var nounBeforeID: [Term]? {
+        question.terms.prefix { $0.id == nil }.last { $0.isAbout(.booking, .flight) }.map { [$0] }
+    }
+}
