@@ -1,6 +1,6 @@
 import Foundation
 
-/// A reader of data from outside. No input may cause a trap, a memory error, a hang or a huge allocation.
+/// A fuzz target: a parser of untrusted data. No input may cause a trap, a memory error, a hang or a huge allocation.
 protocol FuzzedReader: Sendable {
     /// The inputs from which mutations start.
     func samples() throws -> [[UInt8]]
@@ -8,6 +8,7 @@ protocol FuzzedReader: Sendable {
     func read(_ input: [UInt8]) throws
 }
 
+/// Loads the files in the repository that serve as the seed corpus.
 enum SampleFiles {
     static func bytes(_ path: String) throws -> [UInt8] { Array(try Data(contentsOf: URL(filePath: path))) }
 

@@ -1,4 +1,4 @@
-/// Numbers at the limits of their types. Random bytes rarely turn a number in a text into one of them.
+/// Boundary values of numeric types. Random mutations of bytes rarely produce these numbers in a text.
 private let limits = [
     "0", "-1", "255", "9999", "32767", "65536", "2147483647", "4294967296", "99999999999999999", "2305843009213693952",
     "9223372036854775807", "-9223372036854775808", "18446744073709551616", "1e308", "1e-400", "1e9223372036854775807",

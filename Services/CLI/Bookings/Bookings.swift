@@ -1,7 +1,7 @@
 import ArgumentParser
 import CarameloContract
 
-/// The command-line client for people and scripts. It talks to the services over AMQP, as any other system does.
+/// The command-line client for users and scripts. It talks to the services over AMQP, like any other client.
 @main
 struct Bookings: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

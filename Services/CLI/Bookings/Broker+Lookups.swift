@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloLanguages
 
 extension QueryClient {
-    /// The flights that could be looked up, by id.
+    /// Fetches flights by id. A flight whose query fails is missing from the result.
     func flights(_ ids: [String]) async -> [String: Flight] {
         var flights: [String: Flight] = [:]
         for id in Set(ids) { flights[id] = await read(FlightQuery(flightID: id)) }
@@ -12,28 +12,30 @@ extension QueryClient {
 }
 
 extension Broker {
-    /// The time for the queries that only add details to a command's output: a tenth of `--timeout`, which is 3 s by
-    /// default, and at least 1 s.
+    /// The timeout for optional queries, which only add details to a command's output. It is a tenth of `--timeout` (3
+    /// s by default), and at least 1 s.
     var lookupTimeout: Duration { max(timeout / 10, .seconds(1)) }
 
-    /// A client for such queries, which never fail the command. Together they get ``lookupTimeout``.
+    /// Returns a client for optional queries, whose failure never fails the command. All its queries share one deadline
+    /// of ``lookupTimeout``.
     func lookups(on client: BookingClient) -> QueryClient {
         QueryClient(client, deadline: .now + lookupTimeout, scope: scope)
     }
 
-    /// A client for queries that a command depends on. Together they get the whole timeout, which lets a service restart.
+    /// Returns a client for queries that the command depends on. They share the full timeout, which is long enough for
+    /// a service to restart.
     func queries(on client: BookingClient) -> QueryClient {
         QueryClient(client, deadline: .now + timeout, scope: scope)
     }
 
-    /// Connects, and runs queries that only add details.
+    /// Connects, and runs optional queries.
     func lookUp<Value>(_ work: (QueryClient) async -> Value) async throws -> Value {
         try await withClient { client throws(ClientError) in await work(lookups(on: client)) }
     }
 }
 
 extension QueryFailure {
-    /// The cause, as the end of a sentence.
+    /// The cause of the failure, worded to follow a colon in a message.
     var explanation: String {
         switch self {
         case .rejected(let reply): reply.detail ?? reply.reason

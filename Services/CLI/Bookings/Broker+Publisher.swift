@@ -4,12 +4,14 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// What `--publisher` means for each message. Every subcommand sends through here, so none can overlook the option.
+/// Applies `--publisher` to outgoing messages. Subcommands send through these methods, so that none can ignore the
+/// option.
 extension Broker {
     /// Nil without `--publisher`.
     var scope: PublisherScope? { publisher.map(PublisherScope.init) }
 
-    /// Refuses `--publisher` for a message that is about everybody's bookings.
+    /// Refuses `--publisher` for a message that covers the bookings of all publishers, and warns if the option has no
+    /// effect.
     func checkScope(of key: String) throws(ExitCode) {
         switch scope?.reach(of: key) {
         case .everybody:
@@ -22,13 +24,13 @@ extension Broker {
         }
     }
 
-    /// The client's login, if it belongs to another publisher than `--publisher` names.
+    /// Returns the publisher of the client's login if it differs from `--publisher`; otherwise nil.
     func otherLogin(of client: BookingClient) async throws(ClientError) -> String? {
         guard let scope, let login = try await client.publisher() else { return nil }
         return PublisherScope(login).name == scope.name ? nil : login
     }
 
-    /// Sends a command or a query, with `--publisher` by that publisher's key.
+    /// Sends a command or a query. With `--publisher`, it uses the routing key that contains the publisher's name.
     /// - Returns: the reply's body.
     func send(
         _ key: String, _ body: [UInt8], by client: BookingClient, timeout: Duration
@@ -39,7 +41,8 @@ extension Broker {
         do throws(ClientError) {
             return try await client.ask(ownKey, body, timeout: timeout)
         } catch .refused where RoutingKey.split(ownKey).publisher != nil {
-            // Broker users that were made before 0.3 have only the key without a name, which reaches every booking.
+            // Broker users from before 0.3 may use only the routing key without a publisher name. That key reaches
+            // every booking, so the owner is checked here first.
             let requestID = (try? JSON.object(body))?["request_id"]?.string
             var owner: String?
             if let requestID { owner = try await client.owner(of: requestID, timeout: timeout) }
@@ -62,7 +65,7 @@ extension BookingClient {
 }
 
 extension PublisherScope {
-    /// A warning if a request for this publisher has the outcome of a booking that is not its own.
+    /// Returns a warning if the outcome belongs to a booking of a different publisher.
     func remark(on outcome: BookingOutcome) -> String? {
         guard let owner = outcome.publisher, owner != name else { return nil }
         let reason =

@@ -20,7 +20,7 @@ extension Broker {
     ///   - query: makes the query for a cursor; the first page has the cursor nil.
     ///   - destination: see ``sendAndPrint(_:to:by:)``.
     ///   - next: returns the cursor of the next page; nil after the last one.
-    ///   - show: prints a page.
+    ///   - show: prints a page; not called with `--json`.
     func askPages<Query: Answerable>(
         _ query: (String?) -> Query, to destination: String? = nil, next: (Query.Reply) -> String?,
         show: (Query.Reply) -> Void
@@ -42,8 +42,9 @@ extension Broker {
         }
     }
 
-    /// Sends a query or a command. It prints the reply with `--json`, and otherwise a refusal and remarks.
-    /// - Parameter destination: the one that the message names. If it is unknown, a near one is suggested.
+    /// Sends a query or a command. With `--json` it prints the reply; otherwise it prints only a refusal or the reply's
+    /// remarks.
+    /// - Parameter destination: the destination in the message. If it is unknown, a similar name is suggested.
     func sendAndPrint<Query: Answerable>(
         _ query: Query, to destination: String? = nil, by client: BookingClient
     ) async throws(ClientError) -> Answer<Query.Reply> {
@@ -72,8 +73,8 @@ extension Broker {
         return answer
     }
 
-    /// Reads what a command builds on, and prints nothing.
-    /// - Returns: nil if there is no such thing, or none can have that name.
+    /// Sends a query for data that a command needs, without printing the reply.
+    /// - Returns: nil if the query is refused, for example because nothing has that name or the name is invalid.
     func fetch<Query: Answerable>(_ query: Query) async throws -> Query.Reply? {
         try await withClient { client throws(ClientError) -> Query.Reply? in
             guard case .answered(let reply) = try await client.ask(query, timeout: timeout) else { return nil }
@@ -87,7 +88,8 @@ extension Broker {
         try await execute(command) { _ in done() }
     }
 
-    /// Sends a command. When it has taken effect, `report` tells people about it, and broken trips are listed.
+    /// Sends a command. If it takes effect, calls `report` to print the result, and lists the trips that the command
+    /// has broken.
     func execute<Command: Answerable<CommandReply>>(
         _ command: Command, to destination: String? = nil, report: (QueryClient) async -> Void
     ) async throws {
@@ -106,7 +108,7 @@ extension Broker {
         }
     }
 
-    /// Prints why something was refused.
+    /// Prints the reason for a refusal, and each invalid field.
     func explain(_ reply: CommandReply) {
         // The detail is a whole sentence in the language of the question.
         if reply.code == .notUnderstood, let detail = reply.detail { return Output.error.line(detail.printable) }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 
-/// The options of every subcommand that queries the services, and its connection.
+/// The broker options that most subcommands share, and the methods that connect with these options.
 struct Broker: ParsableArguments {
     @Flag(help: "Print the reply unchanged, one JSON object per line.")
     var json = false
@@ -16,7 +16,7 @@ struct Broker: ParsableArguments {
 
     @OptionGroup var options: BrokerOptions
 
-    /// The value of `--url -`. It can be read only once, and a subcommand may connect several times.
+    /// The URL that `--url -` reads from standard input. It is cached, because a subcommand may connect several times.
     private static let urlFromInput = BrokerAddresses.url(ofOption: "-")
 
     /// The `app_id` of published messages.
@@ -24,7 +24,7 @@ struct Broker: ParsableArguments {
 
     var timeout: Duration { options.limit }
 
-    /// Runs `work` with a connected client, and ends with the exit status that it returns.
+    /// Runs `work` with a connected client. An exit status other than success is thrown.
     func connected(_ work: (BookingClient) async throws(ClientError) -> ExitCode) async throws {
         var options = options
         if options.url == "-" { options.url = Self.urlFromInput }

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 
 extension CommandReply {
-    /// What a command that succeeded has not done, in sentences.
+    /// Notes on the parts of a successful command that had no effect.
     var remarks: [String] {
         var remarks: [String] = []
         if repeated == true { remarks.append("The command had already taken effect, and was not executed again.") }
@@ -12,7 +12,7 @@ extension CommandReply {
         return remarks
     }
 
-    /// Why something was refused.
+    /// The reason for a refusal, as a sentence without a final period.
     var reason: String {
         if rawCode == CommandReply.erased.rawCode {
             return "The passenger's data was erased, so the booking can't be given a name, address or comment"

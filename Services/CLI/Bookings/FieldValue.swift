@@ -5,7 +5,7 @@ enum FieldValue: Encodable, Sendable, Equatable {
     case text(String)
     case number(Int)
     case flag(Bool)
-    /// A list, an object or a fraction, which no field takes.
+    /// A JSON array, object or fraction. No field accepts these types.
     case other
 
     func encode(to encoder: any Encoder) throws {
@@ -25,7 +25,7 @@ struct Unvalidated<Message: Answerable>: Answerable {
     static var routingKey: String { Message.routingKey }
     private let fields: [String: FieldValue]
 
-    /// - Parameter fields: by their names in the message; nil for those that are left out.
+    /// - Parameter fields: the values by JSON key. Nil values are omitted.
     init(_ fields: [String: FieldValue?]) { self.fields = fields.compactMapValues(\.self) }
 
     func encode(to encoder: any Encoder) throws {

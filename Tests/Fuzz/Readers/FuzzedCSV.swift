@@ -1,6 +1,7 @@
 import Foundation
 
-/// The encodings and the syntax of CSV. The first byte of an input is the size of the pieces in which it arrives.
+/// Fuzzes the encoding detection and the CSV parser. The first byte of an input sets the size of the pieces in which
+/// the rest is read.
 struct FuzzedCSV: FuzzedReader {
     func samples() throws -> [[UInt8]] {
         let encodings: [String.Encoding] = [.utf8, .utf16, .utf16BigEndian, .windowsCP1252, .macOSRoman]

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// JSON and the contract's messages. The first byte of an input selects the type of message.
+/// Fuzzes the JSON parser and the contract's messages. The first byte of an input selects the type of message.
 struct FuzzedJSON: FuzzedReader {
     /// Reads a body, and returns whether the body is valid.
     private typealias Decode = @Sendable ([UInt8]) -> Bool

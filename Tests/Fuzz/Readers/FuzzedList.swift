@@ -1,8 +1,8 @@
 import ArgumentParser
 import Dispatch
 
-/// A list in CSV or JSON as a dry run of `bookings import` reads it: the separator, the headings and the values of the
-/// cells. The first byte of an input selects the options.
+/// Fuzzes a dry run of `bookings import` on CSV or JSON, including the detection of the separator, the headings and the
+/// values. The first byte of an input selects the options.
 struct FuzzedList: FuzzedReader {
     private static let commands = [[], ["--groups"], ["--history"]].map { options in
         Result { try Import.parse(options + ["--dry-run", "--yes", "list"]) }

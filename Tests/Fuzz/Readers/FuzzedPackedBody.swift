@@ -2,13 +2,14 @@ import CarameloCZlib
 import CarameloContract
 import Foundation
 
-/// Envelopes, encodings and compression, as the runtime and the dead-letter service remove them.
+/// Fuzzes the code with which the runtime and the dead-letter service remove envelopes, encodings and compression from
+/// a message body.
 ///
 /// A mutation of compressed data rarely has the right checksum. An input that begins with `z` is therefore compressed
 /// before it is read.
 struct FuzzedPackedBody: FuzzedReader {
     private static let compressionMark = UInt8(ascii: "z")
-    /// zlib's numbers for gzip, deflate and raw deflate.
+    /// The values of zlib's `windowBits` for gzip, deflate and raw deflate.
     private static let windows: [Int32] = [15 + 16, 15, -15]
 
     func samples() throws -> [[UInt8]] {

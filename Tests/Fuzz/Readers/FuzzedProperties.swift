@@ -1,6 +1,7 @@
 import CarameloAMQP
 
-/// The properties and header tables of AMQP. A message that has been received must be fit to be published again.
+/// Fuzzes the decoding of AMQP properties and header tables. Any message that can be decoded must also be encodable, so
+/// that it can be published again.
 struct FuzzedProperties: FuzzedReader {
     func samples() throws -> [[UInt8]] {
         let values: [AMQPValue] = [

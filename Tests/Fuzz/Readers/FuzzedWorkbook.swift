@@ -1,6 +1,6 @@
 @testable import CarameloWorkbook
 
-/// Excel workbooks.
+/// Fuzzes the reader of Excel workbooks.
 ///
 /// A mutation of an archive rarely has the right checksums. An input is therefore either an archive, or the XML of the
 /// ``parts`` with zero bytes between them, which is packed before it is read.

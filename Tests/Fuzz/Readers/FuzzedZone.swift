@@ -2,7 +2,7 @@ import CarameloContract
 
 @testable import CarameloTime
 
-/// Files of the time zone database, and the conversions in their zones.
+/// Fuzzes the parser of time zone files, and the conversions that use the parsed rules.
 struct FuzzedZone: FuzzedReader {
     func samples() throws -> [[UInt8]] {
         try [

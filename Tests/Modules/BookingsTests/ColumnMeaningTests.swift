@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// What can change the meaning of a row is used, or named.
+/// A column that can change the meaning of a row is either used or reported.
 @Suite struct ColumnMeaningTests {
     @Test(arguments: [
         "Nombres;Primer apellido;Segundo apellido", "Nombre;Apellido 1;Apellido 2", "nombre1;1er apellido;2do apellido",

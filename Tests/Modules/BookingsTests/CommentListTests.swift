@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// `bookings comment --file` judges its list as an import does.
+/// `bookings comment --file` infers its columns as an import does.
 @Suite struct CommentListTests {
     private func comments(_ text: String, _ options: String...) async throws -> [BookingComment] {
         let path = try SampleList.save(Array(text.utf8))

@@ -44,7 +44,7 @@ import Testing
         try expect(Self.western, "Windows-1252")
     }
 
-    /// MS-DOS, Cyrillic, Chinese.
+    /// The samples are in an MS-DOS, a Cyrillic and a Chinese encoding.
     @Test(
         arguments: [
             [0x49, 0x6E, 0x82, 0x73], [0xC8, 0xE2, 0xE0, 0xED], [0xC0, 0xEE, 0xC4, 0xC8],
@@ -74,7 +74,7 @@ import Testing
         #expect(throws: ImportFailure.self) { try decode([0x49], encoding: "CP-none") }
     }
 
-    /// The row with the other byte is refused by itself, and no letter is guessed.
+    /// An invalid byte is not replaced by a guessed letter, so that only its row is refused.
     @Test func leavesASingleOtherByte() throws {
         #expect(try decode(Array("Inés, Jos".utf8) + [0xE9]).text == nil)
         #expect(try decode([0x81], encoding: "WINDOWS-1252").text == nil)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// Runs the tests of a suite as if an installation in Madrid had answered that it sells in euros.
+/// Runs the tests of a suite for an installation that uses euros and the time zone of Madrid.
 struct EuroAirline: SuiteTrait, TestTrait, TestScoping {
     var isRecursive: Bool { true }
 

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// A script stops while a column that is not used may decide, and for no other.
+/// A non-interactive import fails if an unassigned column could change what is booked, and ignores other columns.
 @Suite struct EvidenceTests {
     @Test(arguments: [
         ("Teléfono de emergencia", "300 123 4567"), ("Agent phone number", "2"), ("Notas", "Canceló el hotel, llamar"),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// A heading is read whole: with its currency, scale and zone.
+/// The currency, scale and time zone in a heading apply to its column.
 @Suite struct HeadingUnitTests {
     @Test(arguments: ["Total (USD)", "Total US$", "Total [€]", "total_usd", "Valor en dólares", "Total (sin IVA)"])
     func otherAmounts(heading: String) async throws {

@@ -4,7 +4,7 @@ import CarameloContract
 import CarameloLanguages
 import Testing
 
-/// The replies of a system in which all is well, and ways to spoil them.
+/// The replies of a healthy system, with methods that inject faults.
 private struct Situation {
     static let now = Timestamp(milliseconds: 1_800_000_000_000)
     var replies = HealthReplies()
@@ -23,7 +23,8 @@ private struct Situation {
         }
     }
 
-    /// Changes the queues whose names begin with `prefix`, as some services see them. Quarantines stay.
+    /// Changes the queues whose names begin with `prefix` in the replies of the given services. A quarantine queue
+    /// changes only if `prefix` is its full name.
     mutating func set(
         _ prefix: String, messages: Int? = 0, consumers: Int?, by reporters: [HealthReporter] = HealthReporter.allCases
     ) {

@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    /// As a spreadsheet of an agency has them; the parts that are missing follow from the others.
+    /// The rows are in the format of an agency's spreadsheet. Missing amounts are derived from the others.
     @Test func salesOfSpreadsheets() async throws {
         let found = try await read(
             """
@@ -34,7 +34,7 @@ import Testing
             """)
         let records = found.rows.compactMap(\.record)
         #expect(records.count == 2 && records[0].request.requestID != records[1].request.requestID)
-        // Its age is that of the day on which the booking was confirmed.
+        // The age is calculated for the day on which the booking was confirmed.
         #expect(records[0].request.passengerAge == 7 && records[0].request.hasPet)
         #expect(records[0].confirmedAt == Timestamp("2025-12-01T17:00:00Z"))
         #expect(records[0].price == Price(baseFare: 32_000_000, discount: 0, tax: 800_000, petTax: 4_000_000))
@@ -80,7 +80,7 @@ import Testing
         #expect(needed.contains("no column confirmed_at") && needed.contains("no column total_price or base_fare"))
     }
 
-    /// Without --history nothing changes: these columns are ignored.
+    /// Without --history, the columns of amounts and sale dates are ignored.
     @Test func requestsKnowNoAmounts() async throws {
         let found = try await SampleList(
             "passenger_name,passenger_age,email,destination,Total,Fecha\nAna,9,a@x.co,Cali,5,x")

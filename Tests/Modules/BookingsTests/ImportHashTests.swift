@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloContract
 
 @Suite struct ImportHashTests {
-    /// Otherwise rows that differ in a new field alone would get one id.
+    /// Otherwise, rows that differ only in a newly added field would get the same id.
     @Test(
         "each hashed field of a request changes the id of its row",
         arguments: BookingRequest.hashedFields.dropFirst().map(\.name))

@@ -14,7 +14,7 @@ import Testing
         try await read(lines, "--doubles", "--batch", batch).ids
     }
 
-    /// Whoever imports a file again after an update must get the same ids, or everything is booked twice.
+    /// A file that is imported again after an upgrade must get the same ids, or every row would be booked twice.
     @Test func idsNeverChange() async throws {
         let ids = try await ids(["{\(ana)}", "{\(ana)}", "{\(ana),\"has_pet\":true,\"flight_id\":\"F1\"}"])
         #expect(
@@ -35,7 +35,7 @@ import Testing
         let items = found.items
         guard case .row(let first) = items[0], case .row = items[1], case .duplicate(let last, firstLine: 1) = items[2]
         else { throw ImportFailure("\(items)") }
-        // So that --doubles books it later.
+        // The duplicate has its own id, so that --doubles can book it later.
         #expect(last.request.requestID != first.request.requestID)
         var rows = ImportRows(found.list, batch: "")
         var record = ImportRecord(location: RowLocation(line: 1))
@@ -48,7 +48,7 @@ import Testing
                 && !rows.hasGenerated(id: "import-x"))
     }
 
-    /// As `bookings import --dry-run --json` of 0.3 printed them.
+    /// The expected ids are the output of `bookings import --dry-run --json` in release 0.3.
     @Test(
         arguments: [
             (
@@ -87,7 +87,7 @@ import Testing
         #expect(try await SampleList(Array(text.utf8), options.split(separator: " ").map(String.init)).ids == [id])
     }
 
-    /// As the first release made them.
+    /// The expected ids come from the first release.
     @Test func idsOfTablesNeverChange() async throws {
         let ids = try await ids(
             [
@@ -130,7 +130,7 @@ import Testing
         #expect(try await id(name, "34.0,I@Example.com , San Andre\u{301}s ") == clean)
     }
 
-    /// On the next birthday the age is another one, and the row is still the same.
+    /// The id depends on the date of birth instead of the age, so that it stays the same after a birthday.
     @Test func aDateOfBirthMakesTheID() async throws {
         let header = "passenger_name,passenger_age,email,destination"
         var found: [String] = []

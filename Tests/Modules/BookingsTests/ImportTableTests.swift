@@ -12,7 +12,7 @@ import Testing
         for start in ["", "sep=\(separator)\n"] {
             #expect(try await SampleList(start + table).requests.map(\.destination) == ["Cali"])
         }
-        // The title has the most frequent sign of the other kinds.
+        // The title contains other separators, which must not affect the detection.
         let titled = try await SampleList("Grupo Caribe, salida 17/01/2027, hotel; vuelo\n" + table)
         #expect(titled.names == ["Ana"] && titled.notes.hasSuffix("is skipped as a title"))
     }
@@ -91,7 +91,7 @@ import Testing
     @Test func saysWhatIsWrongWithARow() async throws {
         let found = try await SampleList(required + "\nRojas, Inés,34,i@x.co,Cali\nAna,34\n")
         #expect(found.problems[2]?.contains("5 values for 4 columns") == true)
-        // Excel leaves out separators behind the last value.
+        // Excel omits the separators after the last value.
         #expect(found.problems[3] == "email is missing; destination is missing")
     }
 }

@@ -3,11 +3,11 @@ import Testing
 
 @testable import CarameloBookings
 
-/// JSON is judged as a table is.
+/// The columns of JSON are inferred in the same way as the columns of a table.
 @Suite struct JSONListTests {
     private let ana = #""passenger_name":"Ana","passenger_age":9,"email":"ana@example.com","destination":"Cali""#
 
-    /// As programs print objects and lists of them.
+    /// The samples are pretty-printed and compact JSON.
     @Test func listsOfObjects() async throws {
         let object = "{\n  \(ana)\n}"
         for text in ["[\n\(object),\n\(object)\n]\n", "\(object)\n\(object)", "[{\(ana)}, {\(ana)}]"] {

@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloBookings
 
 @Suite struct RequestReaderTests {
-    /// A row with one field as a file has it; the others are right.
+    /// Reads a valid row in which one field is replaced by the given text.
     private func read(
         _ field: ImportField, _ text: String, order: ImportDate.Order? = nil
     ) throws -> (request: BookingRequest?, problem: String?) {
@@ -66,7 +66,7 @@ import Testing
         }
     }
 
-    /// Blanks are seen in what is refused.
+    /// Error messages make unusual whitespace visible.
     @Test func showsValues() throws {
         #expect("a\u{a0}b ".shown == "'a<U+00A0>b '")
         #expect(try read(.email, "a@x.co; b@x.co").problem?.hasSuffix("not 'a@x.co; b@x.co'") == true)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloBookings
 
-/// A list as `bookings import --dry-run` reads it in a script.
+/// Reads a sample file as a non-interactive `bookings import --dry-run` does, and exposes the results.
 struct SampleList {
     /// The required columns, and a row for them.
     static let header = "Nombre;Edad;Correo;Destino"
@@ -26,13 +26,13 @@ struct SampleList {
         while let found = try await rows.next() { items += found }
     }
 
-    /// Ana's row with one more column, once for each of its values.
+    /// A file with one extra column, and one row for each of its values.
     static func text(with heading: String, _ values: [String]) -> String {
         let rows = values.enumerated().map { "Ana Gómez;\(34 + $0);ana@example.com;Cali;\($1)\n" }
         return "\(header);\(heading)\n" + rows.joined()
     }
 
-    /// Ana's sale with more columns.
+    /// A file for `--history` with one sale and extra columns.
     static func sale(_ headings: String, _ values: String) -> String {
         "Fecha;\(header);\(headings)\n2025-11-03;\(ana);\(values)\n"
     }
@@ -43,7 +43,7 @@ struct SampleList {
         return path.path
     }
 
-    /// The message with which a script stops; empty if it goes on.
+    /// The error message of a non-interactive import; empty if the import does not fail.
     static func stopMessage(_ text: String, _ options: String...) async throws -> String {
         try await stopMessage(Array(text.utf8), options)
     }

@@ -1,7 +1,7 @@
 import CarameloCWorkbook
 import Foundation
 
-/// A workbook of one sheet or more, as small as Excel takes it.
+/// Builds a minimal Excel workbook with one or more sheets.
 struct SampleWorkbook {
     /// The rows of each sheet, as the XML inside `sheetData`; by name.
     var sheets: [(name: String, rows: String)]
@@ -9,18 +9,18 @@ struct SampleWorkbook {
     var states: [String] = []
     var sharedStrings = ""
     var formats = ""
-    /// The styles of cells: `numFmtId` each.
+    /// The `numFmtId` of each cell style.
     var styles: [Int] = [0]
     /// The numbers of the styles whose font is struck through.
     var struckStyles: Set<Int> = []
     /// The merged ranges of each sheet, such as `A2:A4`.
     var merges: [String] = []
-    /// What separates folders in the names of the parts.
+    /// The path separator in the names of the archive's entries.
     var slash = "/"
     var properties = ""
-    /// Stands before each part's root element.
+    /// The text before the root element of each XML part.
     var prolog = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
-    /// How strongly it is packed, 0 to 9.
+    /// The compression level, from 0 to 9.
     var level: Int32 = 6
 
     private static let main = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\""
@@ -70,7 +70,7 @@ struct SampleWorkbook {
         return parts
     }
 
-    /// Writes it to a file that is removed afterwards.
+    /// Writes the workbook to a temporary file, and passes its path to `body`.
     func with<Value>(_ body: (String) throws -> Value) throws -> Value {
         let path = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString + ".xlsx").path
         defer { try? FileManager.default.removeItem(atPath: path) }

@@ -4,9 +4,10 @@ import Testing
 
 @testable import CarameloBookings
 
-/// What a workbook says besides its values.
+/// How an import treats a workbook's formats, merged cells and sheets.
 @Suite struct WorkbookListTests {
-    /// Rows of texts. A cell such as `2:0.19` is a number in the style 2, and `2:Ana` a text in it.
+    /// Builds the XML of text rows. A cell such as `2:0.19` is a number with style 2, and `2:Ana` is a text with that
+    /// style.
     private func rows(_ lines: String...) -> String {
         lines.map { line in
             let cells = line.split(separator: ";", omittingEmptySubsequences: false).map { cell in

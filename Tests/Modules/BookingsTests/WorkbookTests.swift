@@ -104,7 +104,7 @@ import Testing
         #expect(try rows(sample) == [["", "Ana"]])
     }
 
-    /// A format of many open brackets would take hours.
+    /// Without the limit, parsing a format with many open brackets would take hours.
     @Test(arguments: [(254, "1992-04-12"), (255, "33706")])
     func aNumberFormatEndsAfter255Characters(blanks: Int, cell: String) throws {
         var sample = SampleWorkbook(sheets: [("A", "<row><c s=\"1\"><v>33706</v></c></row>")])
@@ -113,7 +113,7 @@ import Testing
         #expect(try rows(sample) == [[cell]])
     }
 
-    /// More texts than are kept in memory.
+    /// The workbook has more shared strings than the reader keeps in memory.
     @Test func readsManyTexts() throws {
         let count = 60_000
         var sample = SampleWorkbook(sheets: [

@@ -7,7 +7,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloManagement
 
-/// Why an administrative command stops, and its exit status.
+/// An error that ends an administrative command, with the message and the exit status to report.
 struct AdminFailure: Error {
     let message: String
     var status: Int32 = 1

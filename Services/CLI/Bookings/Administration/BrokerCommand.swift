@@ -5,7 +5,7 @@ import CarameloLanguages
 import CarameloManagement
 import Glibc
 
-/// `bookings broker`
+/// The subcommand `bookings broker`.
 struct BrokerCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "broker", abstract: "Set up RabbitMQ for the services.", subcommands: [Setup.self])
@@ -51,8 +51,9 @@ struct BrokerCommand: ParsableCommand {
             }
         }
 
-        /// An import can succeed although the broker has skipped an object. In a cluster, the node that answers may
-        /// learn of a change slightly later.
+        /// Checks that the plan was applied, because RabbitMQ's import of definitions can succeed although it has
+        /// skipped an object. The check is retried, because a change may take a moment to reach every node of a
+        /// cluster.
         private func verify(_ host: VirtualHost, logins: [ServiceLogin]) throws {
             let deadline = ContinuousClock.now + .seconds(10)
             while let step = SetupPlan(try host.inventory(), logins: logins, priority: policyPriority).steps(

@@ -5,9 +5,9 @@ import CarameloManagement
 extension Inventory {
     private static let shippedPolicies = ShippedDefinitions.all.filter { $0.kind == .policy }
 
-    /// A shipped definition as this broker needs it. Only policies differ.
-    /// - Parameter priority: if `nil`, an existing policy keeps its priority, and a new policy gets the highest priority
-    ///   of Caramelo's other policies.
+    /// Adapts a shipped definition to this broker. Only policies are changed.
+    /// - Parameter priority: if `nil`, an existing policy keeps its priority, and a new policy gets the highest
+    ///   priority of Caramelo's other policies.
     func adapted(_ shipped: Definition, priority: Int? = nil) -> Definition {
         guard shipped.kind == .policy else { return shipped }
         let others = Self.shippedPolicies.compactMap { self[$0]?.number("priority") }
@@ -20,12 +20,12 @@ extension Inventory {
         return policy.addingPolicyKey(DisconnectedTimeout.policyKey, DisconnectedTimeout.shippedMilliseconds)
     }
 
-    /// A warning for each foreign policy that can displace one of the `wanted` policies. RabbitMQ applies only the
-    /// policy with the highest priority to a queue, and any of them in a tie.
+    /// Returns a warning for each policy of another application that can override one of the `wanted` policies.
+    /// RabbitMQ applies only the matching policy with the highest priority to a queue, and an arbitrary one in a tie.
     func overrideWarnings(of wanted: [Definition]) -> [String] {
         let own = wanted.filter { $0.kind == .policy }.map(\.fields)
         let declared = wanted.filter { $0.kind == .queue }.map(\.fields.name)
-        // dead-letter declares the queues of its store later.
+        // The queues of the dead-letter store may not exist yet, so the name of its journal stands in for them.
         let queues = Set(declared + all(.queue).map(\.name) + [QueueName.deadLetterStore + ".journal"]).sorted()
         let protected = own.map { (priority: $0.number("priority") ?? 0, queues: $0.matches(among: queues)) }
         return all(.policy).filter { !own.map(\.name).contains($0.name) }.compactMap { foreign in
@@ -45,7 +45,8 @@ extension Inventory {
 }
 
 extension BrokerResource {
-    /// The queues to which a policy may apply. A pattern that only the broker can read may match any queue.
+    /// Returns the queues to which this policy may apply. A pattern that Swift can't parse is assumed to match every
+    /// queue.
     fileprivate func matches(among queues: [String]) -> [String] {
         guard !["exchanges", "classic_queues"].contains(text("apply-to")) else { return [] }
         let pattern = try? Regex(text("pattern"))

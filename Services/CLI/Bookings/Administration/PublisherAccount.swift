@@ -12,7 +12,8 @@ struct PublisherAccount {
     var queue: String { name + ".outcomes" }
     var definitions: [Definition] { ShippedDefinitions.publisher(name, isPaused: isPaused, hasOldKeys: hasOldKeys) }
 
-    /// The definitions that the broker lacks. An existing queue keeps its limits, because they can't be changed.
+    /// Returns the definitions that are missing or outdated on the broker. An existing queue is never included, because
+    /// its limits can't be changed.
     func changes(to inventory: Inventory) -> [Definition] {
         definitions.map { inventory.adapted($0) }.filter { wanted in
             guard let actual = inventory[wanted] else { return true }
@@ -24,7 +25,8 @@ struct PublisherAccount {
 extension Inventory {
     var publishers: [PublisherAccount] { users.keys.sorted().compactMap(publisher) }
 
-    /// Recognizes a publisher by its permission to read only its own outcomes, which is the same in every release.
+    /// Returns the account if the user is a publisher. A publisher is recognized by its permission to read only its own
+    /// outcomes, which is the same in every release.
     func publisher(_ name: String) -> PublisherAccount? {
         guard ShippedDefinitions.isValid(publisher: name), users[name]?.isAdministrator == false else { return nil }
         let definitions = PublisherAccount(name: name).definitions

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CarameloManagement
 
-/// `bookings publisher`
+/// The subcommand `bookings publisher`.
 struct PublisherCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "publisher", abstract: "Manage the broker users of shops and other publishers.",

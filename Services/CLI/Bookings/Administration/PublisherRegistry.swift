@@ -38,7 +38,7 @@ struct PublisherRegistry {
         do {
             try host.apply(account.definitions.map { inventory.adapted($0) })
         } catch {
-            // These remains would prevent the next attempt.
+            // Remove the user and the queue, which would make the next attempt fail.
             _ = try? host.api.send("DELETE", ["users", account.name])
             _ = try? host.api.send("DELETE", ["queues", host.name, account.queue])
             throw error
@@ -48,7 +48,7 @@ struct PublisherRegistry {
 
     func update(_ account: PublisherAccount) throws {
         try host.apply(account.changes(to: inventory))
-        // A busy channel keeps its cached permissions.
+        // An open channel caches its permissions, so a pause must also close the connections.
         if account.isPaused { try disconnect(account) }
     }
 

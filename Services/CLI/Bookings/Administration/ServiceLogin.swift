@@ -3,7 +3,7 @@ import CarameloClient
 import CarameloConnections
 import CarameloManagement
 
-/// The login that the operator has chosen for one of the shipped users.
+/// The user name and password that the operator has chosen for one of the users in the shipped definitions.
 struct ServiceLogin {
     /// The user's name in the shipped definitions.
     let role: String

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloManagement
 
-/// The differences between a virtual host and the shipped definitions.
+/// The changes that `bookings broker setup` must make so that a virtual host matches the shipped definitions.
 struct SetupPlan {
     struct Step: Encodable {
         let action: String
@@ -86,7 +86,7 @@ struct SetupPlan {
     }
 
     /// Brings the permissions of an earlier version up to date, but never restores access that an operator has removed.
-    /// - Parameter reset: how to replace edited permissions.
+    /// - Parameter reset: the advice that tells the operator how to reset edited permissions.
     private mutating func update(_ permissions: [Definition], role: String?, reset: String) {
         for wanted in permissions {
             let actual = inventory[wanted]

@@ -1,12 +1,12 @@
 import CarameloContract
 import CarameloManagement
 
-/// The contents of a virtual host, and the broker's users, at one time.
+/// A snapshot of the objects in a virtual host, and of the broker's users.
 struct Inventory {
     let exists: Bool
-    /// By name. Users belong to the whole broker.
+    /// The users by name. Users belong to the whole broker, not to a virtual host.
     let users: [String: BrokerResource]
-    /// By ``Definition/title``.
+    /// The exchanges, queues, bindings, policies and permissions, by ``Definition/title``.
     let objects: [String: BrokerResource]
     /// The users that have permissions in other virtual hosts.
     let usersElsewhere: Set<String>
@@ -48,7 +48,8 @@ struct VirtualHost {
                 version: api.version(), nodes: api.read("nodes")?.count ?? 0))
     }
 
-    /// Creates or replaces objects. Unlike a declaration, an import needs no permissions in the virtual host.
+    /// Creates or replaces objects by importing definitions. Unlike a declaration, an import needs no permissions in
+    /// the virtual host.
     func apply(_ definitions: [Definition]) throws {
         for kind in Definition.Kind.allCases {
             let objects = definitions.filter { $0.kind == kind }.map { $0.setting("vhost", to: name).encoded }

@@ -7,9 +7,9 @@ import CarameloLanguages
 
 /// Decides whether a command's argument is a booking's number or its request id.
 ///
-/// A request id may consist of digits, and always takes precedence. A script's command may overtake its request, and
-/// must then not reach another customer's booking. So in a script, digits are a number only if no request id of the
-/// installation consists of digits, and never with `--json`.
+/// A request id may consist of digits, and always takes precedence. A script's command may arrive before the request
+/// that it refers to, and must then not affect the unrelated booking with that number. In a script, digits are
+/// therefore read as a number only if no request id in the installation consists of digits, and never with `--json`.
 struct BookingName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request }
 
@@ -54,7 +54,8 @@ struct BookingName: ParsableArguments {
         return target
     }
 
-    /// The number that a text can mean: `1042`, or a line from a mail. `0042` can only be an id.
+    /// Extracts a booking number from a text such as `1042` or a line pasted from a mail. Digits with leading zeros,
+    /// such as `0042`, can only be an id.
     static func number(in text: String) -> Int? {
         let digits = PastedText.name(in: text)
         return Int(digits).flatMap { $0 > 0 && "\($0)" == digits ? $0 : nil }
@@ -71,9 +72,9 @@ struct BookingName: ParsableArguments {
         return found
     }
 
-    /// Uses `query.trip`, because publishers may not send `query.find`.
-    /// - Returns: the booking, and whether any request id consists of digits. Releases up to 1.0 do not tell the
-    ///   latter.
+    /// Looks up a booking by its number. It uses `query.trip`, because publishers may not send `query.find`.
+    /// - Returns: the booking, and whether any request id consists of digits. Services up to release 1.0 omit that
+    ///   flag.
     private static func find(
         number: Int, _ client: BookingClient, _ broker: Broker
     ) async throws(ClientError) -> (target: Target, hasNumericIDs: Bool?)? {
@@ -94,7 +95,8 @@ struct BookingName: ParsableArguments {
 }
 
 extension ConfirmationPrompt {
-    /// Asks if there are warnings, or if the booking was named by its number: a mistyped number is another booking.
+    /// Asks for confirmation if there are warnings, or if the booking was specified by its number, because a mistyped
+    /// number selects a different booking.
     func confirm(_ action: String, _ target: BookingName.Target, despite warnings: [String], _ broker: Broker)
         throws(ExitCode)
     {

@@ -2,13 +2,13 @@ import ArgumentParser
 import CarameloContract
 
 extension ConfirmationPrompt {
-    /// Warns if mail is unlikely to reach a new address, and asks.
+    /// Warns and asks for confirmation if a new address is probably undeliverable.
     func check(address: String, _ broker: Broker) throws(ExitCode) {
         guard let warning = Self.warning(aboutAddress: address) else { return }
         try require("Continue with this address?", despite: [warning], broker)
     }
 
-    /// Nil if mail is likely to reach the address.
+    /// Returns a warning if the address is probably undeliverable; otherwise nil.
     static func warning(aboutAddress address: String) -> String? {
         let address = Text.trimmed(address)
         if AddressSyntax.isComplete(address) { return nil }

@@ -5,7 +5,8 @@ import CarameloHistory
 import CarameloLanguages
 
 extension QueryClient {
-    /// The booking that a text names although it is not its id: by its number, or by its id as pasted from a mail.
+    /// Finds the booking that the user may have meant by a text that is not its request id: the text may be the
+    /// booking's number, or its id with surrounding text from a mail.
     func booking(mistakenFor text: String) async -> BookingSummary? {
         let meant = PastedText.searchTerm(of: text)
         if let number = Int(meant), number > 0 {
@@ -19,9 +20,9 @@ extension QueryClient {
 }
 
 extension ConfirmationPrompt {
-    /// Warns if the id for a command is another booking's number, and asks.
+    /// Warns and asks for confirmation if the request id given to a command could also refer to a different booking.
     func check(id: String, before action: String, _ broker: Broker) async throws {
-        // Scripts pay for the queries only where a number is possible.
+        // With `--json`, the extra queries are sent only if the id could be a booking number.
         guard !broker.json || Int(id) != nil else { return }
         let (own, other) = try await broker.lookUp {
             queries -> (Result<BookingSummary, QueryFailure>, BookingSummary?) in

@@ -3,16 +3,17 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// Finds the registered destination that somebody has probably meant.
+/// Finds the registered destination that a misspelled name probably means.
 enum NearDestination {
-    /// One that differs in case, accents or blanks; else by a typing error; else by added words.
-    /// - Returns: nil if the name itself is registered.
+    /// Returns the closest destination. It prefers a difference in case, accents or spaces, then a typing error, and
+    /// then added words.
+    /// - Returns: nil if the name itself is registered, or if no destination is similar.
     static func of(_ name: String, among registered: [String]) -> String? {
         let typed = name.folded
         guard !typed.isEmpty, !registered.contains(name) else { return nil }
         let tests: [(String) -> Bool] = [
             { $0 == typed },
-            // `isNearly` forgives nothing below five letters, and Cali has four.
+            // The padding lets `isNearly`, which tolerates typos only from five letters on, match a name such as Cali.
             { Text.isNearly($0 + "_", typed + "_") },
             { min($0.count, typed.count) >= 5 && ($0.hasPrefix(typed) || typed.hasPrefix($0)) },
         ]
@@ -24,14 +25,14 @@ enum NearDestination {
 }
 
 extension QueryClient {
-    /// See ``NearDestination``. Also nil if the destinations can't be looked up.
+    /// Returns the registered destination that is closest to `name`; nil if there is none, or if the query fails.
     func destination(near name: String) async -> String? {
         await destinations().flatMap { NearDestination.of(name, among: $0.map(\.destination)) }
     }
 }
 
 extension Broker {
-    /// Names the registered destination that is nearest to an unknown one.
+    /// Prints a suggestion if a registered destination resembles the unknown name.
     func suggestDestination(for name: String, by client: BookingClient) async {
         guard !json, let near = await lookups(on: client).destination(near: name) else { return }
         Output.error.line("Did you mean \"\(near.printable)\"?")

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// Takes the number, id, address or name out of what people copy from a mail.
+/// Extracts a booking number, id, address or name from text that a user has pasted from a mail.
 enum PastedText {
     /// The words, folded, that mails put before a number or an id.
     private static let labels: Set<String> = [
@@ -9,28 +9,31 @@ enum PastedText {
     ]
     private static let punctuation = "\"'“”‘’«»<>()[]#.,;:·!¡?¿*"
 
-    /// The id or number in a command's argument. A text that can be an id is not changed.
+    /// Extracts the id or number from a command's argument. A text that is already a valid id is returned unchanged.
     static func name(in text: String) -> String { text.utf8.allSatisfy(Contract.isOfID) ? text : searchTerm(of: text) }
 
+    /// Returns the e-mail address in the text, or else a labelled number or id, or else the text after the last colon.
     static func searchTerm(of pasted: String) -> String {
         let text = joiningDots(pasted.cleaned)
         let words = text.split { $0 == " " || ":<>".contains($0) }.map(trimmed).filter { !$0.isEmpty }
         if let address = words.first(where: { $0.contains("@") }) { return String(address.prefix { $0 != "?" }) }
-        // `Número de reserva: 11 · Destino: Cali`, or a subject such as `Booking 11 to Cali: confirmed`.
+        // Match a line such as `Número de reserva: 11 · Destino: Cali`, or a subject such as
+        // `Booking 11 to Cali: confirmed`.
         if let label = words.firstIndex(where: { labels.contains($0.folded) }),
             let value = words[(label + 1)...].first(where: { $0.contains(where: \.isNumber) })
         {
             return value
         }
-        // `Pasajero: Marta Ruiz`
+        // Match a line such as `Pasajero: Marta Ruiz`.
         let value = trimmed(text.split(separator: ":").last ?? "")
         return value.isEmpty ? text : value
     }
 
-    /// Mails of 0.3 and before have a blank after each dot of an id. Initials, as in `J. Pérez`, keep theirs.
+    /// Removes the space that mails of release 0.3 and earlier have after each dot of an id. The space after an
+    /// initial, as in `J. Pérez`, is kept.
     private static func joiningDots(_ text: String) -> String {
         var words: [Substring] = []
-        // From the end, because the digits that mark an id may be in its last part only.
+        // Work backwards, because only the last part of an id may contain the digits that identify it as an id.
         for word in text.split(separator: " ").reversed() {
             guard let rest = words.last, word.hasSuffix("."), continuesID(word, rest) else {
                 words.append(word)
@@ -43,7 +46,7 @@ enum PastedText {
 
     private static func continuesID(_ start: Substring, _ rest: Substring) -> Bool {
         let whole = trimmed(start + rest)
-        // Neither `No. 11` nor the end of a sentence, as in `11. Gracias`.
+        // Don't join an abbreviation such as `No. 11`, or the end of a sentence such as `11. Gracias`.
         let isAbbreviation = ["no", "nro", "num"].contains(String(start).folded)
         let beginsSentence = rest.first?.isUppercase == true && !rest.contains(where: \.isNumber)
         let looksLikeID = whole.utf8.allSatisfy(Contract.isOfID) && whole.contains(where: \.isNumber)

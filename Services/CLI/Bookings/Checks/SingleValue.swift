@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloLanguages
 import CarameloLocking
 
-/// The `transform` for an option that selects flights, legs or passengers, but can use only one value.
+/// Returns a `transform` that refuses an option if it is repeated with a different value. Use it for options that
+/// select flights, legs or passengers, but accept only one value.
 ///
 /// ArgumentParser keeps the last value of a repeated option. Scripts rely on that to override a setting such as
 /// `--timeout`, but a dropped selection would make the command act on less than it was given.

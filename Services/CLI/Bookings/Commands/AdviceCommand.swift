@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloWorkbook
 
-/// `bookings advice`
+/// The subcommand `bookings advice`.
 struct AdviceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advice",
@@ -34,7 +34,8 @@ struct AdviceCommand: AsyncParsableCommand {
         }
     }
 
-    /// The reason tells usual demand from a history that is too short for any advice.
+    /// Prints the reasons for keeping the fares. They distinguish normal demand from a history that is too short for
+    /// advice.
     private func explain(keeping fares: [Advice.Fare]) {
         Output.standard.line("No fare change is recommended.")
         for reason in fares.map(\.why).distinct {

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings ask`
+/// The subcommand `bookings ask`.
 struct Ask: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ask",
@@ -30,7 +30,7 @@ struct Ask: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
-        // Refuse before the first question is typed.
+        // Refuse `--publisher` before the user types the first question.
         try broker.checkScope(of: AskQuery.routingKey)
         if let question {
             guard try await ask(question, after: []) == nil else { throw ExitCode(1) }
@@ -47,19 +47,19 @@ struct Ask: AsyncParsableCommand {
                     Output.error.line("Choose a number from 1 to \(suggestions.count), or ask something else.")
                     continue
                 }
-                // A suggestion is a whole question, and takes nothing over from earlier ones.
+                // A suggestion is a complete question, so the earlier questions are dropped as context.
                 question = suggestions[number - 1]
                 before = []
             }
             let refusal = try await ask(question, after: before)
             suggestions = refusal?.suggestions ?? []
-            // An invalid question would make those after it invalid, too.
+            // An invalid question is not kept as context, because it would make the following queries invalid too.
             if refusal?.code != .invalidRequest { before = (before + [question]).suffix(AskQuery.mostBefore) }
         }
     }
 
-    /// Prints the answer with the question that it answers, or the refusal with its suggestions.
-    /// - Returns: the refusal; nil after an answer.
+    /// Prints the answer and the question as it was understood, or else the refusal and its suggestions.
+    /// - Returns: the refusal; nil if the question was answered.
     private func ask(_ text: String, after before: [String]) async throws -> CommandReply? {
         let query = AskQuery(question: text, language: language, before: before)
         let reply = try await broker.withClient { client throws(ClientError) in

@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// `bookings list`
+/// The subcommand `bookings list`.
 struct BookingListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",

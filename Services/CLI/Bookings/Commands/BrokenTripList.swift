@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// The trips that are broken by cancelling or moving flights, or by moving a booking.
+/// Prints the trips that are broken by cancelling or moving flights, or by moving a booking.
 struct BrokenTripList {
     private let trips: [BrokenTrip]
     private let unlisted: Int

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
 
-/// `bookings cancel`
+/// The subcommand `bookings cancel`.
 struct Cancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Cancel a booking. A pending booking is cancelled as soon as it is confirmed.",

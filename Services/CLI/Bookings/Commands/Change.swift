@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloHistory
 import CarameloLanguages
 
-/// `bookings change`
+/// The subcommand `bookings change`.
 struct Change: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Correct a confirmed booking; its number, price and loyalty points don't change.",

@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// `bookings changes`
+/// The subcommand `bookings changes`.
 struct Changes: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show the audit log of a destination's fare or of a flight: who changed what.")
@@ -42,7 +42,7 @@ struct Changes: AsyncParsableCommand {
 }
 
 extension SaleTerms {
-    /// The terms in a few words.
+    /// The terms as a short, comma-separated list.
     fileprivate func sentence(_ zones: AirportZones) -> String {
         let airports = zones.airports(of: self)
         let parts: [String?] = [

@@ -3,7 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// `bookings comment`
+/// The subcommand `bookings comment`.
 struct Comment: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Store a passenger's comment on a confirmed booking, replacing any earlier comment.",

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings comments`
+/// The subcommand `bookings comments`.
 struct Comments: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show passengers' comments, newest first.",

@@ -13,7 +13,8 @@ struct Contact: ParsableArguments {
         (try? BookingChange.read(JSON.encode(["request_id": "-", "phone": phone]))) != nil
     }
 
-    /// The services ignore unusable values, so a mistake would go unnoticed.
+    /// Validates the options locally, because the services ignore invalid contact values and a mistake would go
+    /// unnoticed.
     func validate() throws {
         if let phone, !Self.isValid(phone: phone) { throw ValidationError("--phone must have 1 to 32 characters.") }
         if let language, PassengerLanguage.code(of: language) == nil {

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings customer`
+/// The subcommand `bookings customer`.
 struct Customer: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Show a customer's loyalty points and bookings.")
 

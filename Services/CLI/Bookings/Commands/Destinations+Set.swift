@@ -6,7 +6,7 @@ import CarameloLanguages
 import CarameloTime
 
 extension Destinations {
-    /// `bookings destination set`
+    /// The subcommand `bookings destination set`.
     struct Set: AsyncParsableCommand {
         static let ownFareNote =
             "Flights with their own fare or tax keep that amount: change it with `bookings flight schedule`."
@@ -94,8 +94,8 @@ extension Destinations {
             output.line("Existing flights keep their times in UTC. For their local times, see `bookings flight list`.")
         }
 
-        /// The destination as it is, or else one that looks like it. If all amounts are given, the command does without
-        /// an answer.
+        /// Fetches the stored destination or, if there is none, the name of a similar destination. If all amounts are
+        /// given, the command continues without a reply.
         private func stored() async throws -> (Destination?, near: String?) {
             let query = DestinationQuery(destination: name)
             let isPartial = baseFare == nil || tax == nil || petTax == nil

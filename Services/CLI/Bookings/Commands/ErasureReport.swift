@@ -3,10 +3,10 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// The reply to `customer.forget`, for people.
+/// Decodes the reply to `customer.forget`, and prints it as text.
 struct ErasureReport: Decodable, Sendable {
     let reply: CommandReply
-    /// The names of the lists that are incomplete.
+    /// The names of the lists that the service has truncated.
     private let cut: [String]
 
     private enum CodingKeys: CodingKey { case cut }
@@ -16,7 +16,7 @@ struct ErasureReport: Decodable, Sendable {
         cut = try decoder.container(keyedBy: CodingKeys.self).decodeIfPresent([String].self, forKey: .cut) ?? []
     }
 
-    /// - Parameter client: asks for the passengers of a preview.
+    /// - Parameter client: used in a preview to look up the bookings with upcoming flights.
     func write(isPreview: Bool, asking client: BookingClient) async {
         let output = Output.standard
         let count = reply.bookings ?? 0

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings find`
+/// The subcommand `bookings find`.
 struct Find: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Find bookings by number, id, e-mail address or words of a name; newest first.",
@@ -63,7 +63,7 @@ struct Find: AsyncParsableCommand {
         return .success
     }
 
-    /// Says how far the search has come, and offers more.
+    /// Prints how far back the search has reached, and asks whether to continue.
     private func offerToContinue(after next: String?) -> Bool {
         guard let next = next?.printable else { return false }
         Output.error.line("Searched back to booking \(next). To continue, add --after \(next) or --all.")
@@ -71,7 +71,7 @@ struct Find: AsyncParsableCommand {
     }
 }
 
-/// One run through the pages of `query.find`.
+/// The state of a search through the pages of `query.find`.
 struct PagedSearch {
     /// The query for the next page. Its `after` is nil once everything has been searched.
     private(set) var query: FindQuery
@@ -90,7 +90,7 @@ struct PagedSearch {
         query.after = page.next
     }
 
-    /// Whether to ask for another page. It gives up sooner once there is something to show.
+    /// Whether to request another page. The time limit is shorter once a match has been found.
     func continues(after time: Duration) -> Bool {
         guard query.after != nil else { return false }
         if isExhaustive { return true }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloContract
 import CarameloTime
 
-/// The options of `flight schedule` for the values that a flight need not have.
+/// The options of `flight schedule` for a flight's optional values.
 struct FlightDetails: ParsableArguments {
     enum Name: String, ExpressibleByArgument, CaseIterable {
         case origin, arrives
@@ -36,7 +36,8 @@ struct FlightDetails: ParsableArguments {
         throw ValidationError("Give either --\(name) or --remove \(name).")
     }
 
-    /// Whether a time depends on a zone. The day in `06:35 +1` depends on the day of the departure.
+    /// Whether any of the times needs a time zone to be read. That includes an arrival such as `06:35 +1`, whose day is
+    /// relative to the local day of the departure.
     func hasLocalTimes(_ broker: Broker) throws -> Bool {
         let isArrivalLocal = try broker.isLocalTime(arrives, for: "arrives_at") || arrives.flatMap(DayMark.init) != nil
         return try broker.isLocalTime(saleEnds, for: "sale_ends_at") || isArrivalLocal

@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 
 extension Flights {
-    /// `bookings flight cancel`
+    /// The subcommand `bookings flight cancel`.
     struct CancelFlight: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
@@ -52,7 +52,8 @@ extension Flights {
             Output.standard.line("Nothing was changed. To cancel the flight, add --yes.")
         }
 
-        /// The flight is cancelled by now, so a failure here is printed but does not fail the command.
+        /// Lists the passengers who have lost their seats. The flight is already cancelled, so a failure here is
+        /// printed but does not fail the command.
         private func showPassengersToCall() async {
             let list = try? await Manifest(of: id, hasLostSeats: true, broker)
             list?.write()
@@ -100,7 +101,8 @@ extension Flights {
                     + "and wait until the holds are booked or expire.")
         }
 
-        /// Asks for the flight, because `flight_departed` may also mean the other one, where --force does not help.
+        /// Suggests `--force` if this flight has departed. The flight is queried, because the refusal `flight_departed`
+        /// may instead refer to a flight of `--move-to`, for which `--force` does not help.
         private func suggestForce() async throws {
             try await broker.connected { client throws(ClientError) in
                 let answer = try await client.ask(FlightQuery(flightID: id), timeout: broker.timeout)

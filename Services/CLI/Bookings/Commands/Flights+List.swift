@@ -7,7 +7,7 @@ import CarameloTime
 import CarameloWorkbook
 
 extension Flights {
-    /// `bookings flight list`
+    /// The subcommand `bookings flight list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List or search flights by departure, with their prices, free seats and status.",
@@ -68,7 +68,7 @@ extension Flights {
         private static func table(of flights: [Flight]) -> Table {
             var columns: [Table.Column] = []
             var rows = [[Table.Cell]](repeating: [], count: flights.count)
-            /// Omits a column in which no flight has a value.
+            /// Adds a column, unless no flight has a value for it.
             func add(_ column: Table.Column, _ style: Style? = nil, _ value: (Flight) -> String?) {
                 let values = flights.map(value)
                 guard flights.isEmpty || values.contains(where: { $0 != nil }) else { return }
@@ -96,7 +96,8 @@ extension Flights {
             return table
         }
 
-        /// `16:35`, or `00:35 +1` on the day after the departure. An arrival in another zone has its date and offset.
+        /// Formats the arrival as `16:35`, or as `00:35 +1` on the day after the departure. An arrival in another zone
+        /// is shown with its date and offset.
         private static func arrival(of flight: Flight) -> String? {
             guard let arrival = flight.arrivesAt.map(flight.airports.destination.wallTime) else { return nil }
             let departure = flight.airports.origin.wallTime(flight.departsAt)

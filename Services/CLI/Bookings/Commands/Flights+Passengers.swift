@@ -7,7 +7,7 @@ import CarameloLanguages
 import CarameloWorkbook
 
 extension Flights {
-    /// `bookings flight passengers`
+    /// The subcommand `bookings flight passengers`.
     struct Passengers: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List a flight's passengers, or those who lost their seats if it is cancelled.",
@@ -35,7 +35,7 @@ extension Flights {
             try broker.checkScope(of: PassengersQuery.routingKey)
             let flight = broker.json ? nil : try await broker.fetch(FlightQuery(flightID: id))
             let isCancelled = flight?.status == .cancelled
-            // A file or CSV may be the standard output.
+            // With `--output`, standard output may carry the spreadsheet, so notes go to standard error.
             let notes = output == nil ? Output.standard : Output.error
             if let flight, isCancelled || output == nil { notes.line(flight.headline(on: notes)) }
             let list = try await Manifest(of: id, hasLostSeats: lostSeat || isCancelled, broker)
@@ -44,7 +44,7 @@ extension Flights {
         }
     }
 
-    /// The passengers of a flight, or those who have lost their seats on it.
+    /// The passenger list of a flight or, for a cancelled flight, the list of passengers who have lost their seats.
     struct Manifest {
         private let id: String
         private let hasLostSeats: Bool
@@ -71,7 +71,7 @@ extension Flights {
             if outOfOrder == nil { Output.error.line("The passengers whose flights are out of order are omitted.") }
         }
 
-        /// The gate's list, or the list of all passengers to call.
+        /// The list as a spreadsheet: either the passenger list for the gate, or all passengers who must be called.
         var sheet: Spreadsheet {
             sheet(of: passengers + (hasLostSeats ? outOfOrder ?? [] : []), isForCalls: hasLostSeats)
         }
@@ -79,7 +79,8 @@ extension Flights {
         private func sheet(of passengers: [Passenger], isForCalls: Bool) -> Spreadsheet {
             var sheet = Spreadsheet(
                 title: id, headings: ["Booking", "Passenger", "Age", "Pet", "Group", "E-mail", "Request"])
-            // The publisher may know a missing phone number. The status keeps the list from the gate.
+            // The publisher may know a missing phone number. The status column prevents the list from being mistaken
+            // for the gate's list.
             if isForCalls { sheet.headings += ["Publisher", "Status"] }
             // The column is last, so that the other columns have fixed positions for scripts.
             let hasPhones = passengers.contains { $0.phone != nil }

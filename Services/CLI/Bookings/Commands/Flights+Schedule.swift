@@ -7,7 +7,7 @@ import CarameloLanguages
 import CarameloTime
 
 extension Flights {
-    /// `bookings flight schedule`
+    /// The subcommand `bookings flight schedule`.
     struct Schedule: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Register or change a flight, or a whole timetable from a file.",
@@ -68,7 +68,7 @@ extension Flights {
 
         private func schedule(_ id: String) async throws {
             let isDepartureLocal = try broker.isLocalTime(departs, for: "departs_at")
-            // A text that is no time is refused before the command connects.
+            // Refuse an invalid time before connecting.
             if !isDepartureLocal { _ = try broker.validTime(departs, at: Airport(), for: "departs_at") }
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
             let registered = try await destinations(areRequired: needsZones)
@@ -92,7 +92,7 @@ extension Flights {
                 warnings.append("The departure is in the past: \(airports.origin.inWords(departure)).")
             }
             if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
-                // The answer to the question replaces --force. --yes does not, because scripts pass it routinely.
+                // Confirming the prompt is equivalent to --force. --yes is not, because scripts pass it routinely.
                 let asksUser = broker.canAsk && !consent.yes
                 if asksUser { command.force = true }
                 warnings.append(Self.warning(ofMoving: before) + (asksUser ? "" : " That needs --force."))
@@ -103,14 +103,17 @@ extension Flights {
             }
         }
 
-        /// If no time depends on a zone, the destinations only correct an origin and improve the output.
+        /// Fetches the destinations. They are required if a local time needs their zones; otherwise they only serve to
+        /// correct the origin's spelling and to improve the output.
         private func destinations(areRequired: Bool) async throws -> [Destination] {
             if areRequired { return try await broker.requireZones() }
             return broker.json && details.origin == nil ? [] : try await broker.lookUp { await $0.destinations() } ?? []
         }
 
-        /// The flight as it is; nil for a new one. If all values are given, the command does without an answer.
-        /// - Parameter isRequired: whether the stored origin decides how a time is read.
+        /// Fetches the stored flight; nil for a new flight. If all values are given, the command continues without a
+        /// reply.
+        /// - Parameter isRequired: whether the flight is needed anyway, because its origin determines the zone of a
+        ///   local time.
         private func stored(_ id: String, isRequired: Bool) async throws -> Flight? {
             let query = FlightQuery(flightID: id)
             if isRequired || destination == nil || departs == nil || seats == nil {
@@ -160,6 +163,6 @@ extension Flights {
 }
 
 extension NumberFormat {
-    /// `1 passenger`, `1,200 passengers`
+    /// Formats a count, such as `1 passenger` or `1,200 passengers`.
     static func passengers(_ number: Int) -> String { "\(count(number)) passenger\(number == 1 ? "" : "s")" }
 }

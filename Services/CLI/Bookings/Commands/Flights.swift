@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// `bookings flight`
+/// The subcommand `bookings flight`.
 struct Flights: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "flight", abstract: "Show, register, change and cancel flights.",
@@ -47,7 +47,7 @@ extension Flight {
 
     var isSaleClosed: Bool { status == .scheduled && saleEndsAt.map { $0 <= .now } == true }
 
-    /// Its route, and when it departs, or that it is gone or cancelled.
+    /// One line with the flight's id, route, departure time and status.
     func headline(on output: Output) -> String {
         let time = airports.origin.labeled(departsAt)
         let state =
@@ -62,7 +62,7 @@ extension Flight {
 }
 
 extension SaleTerms {
-    /// `from Bogotá to Cali`, or `to Cali`
+    /// The route in words: `from Bogotá to Cali`, or `to Cali` if there is no origin.
     var route: String { (origin.map { "from \($0) " } ?? "") + "to \(destination ?? "")" }
 
     /// Adds a row for each optional time and amount that a flight has.

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings forecast`
+/// The subcommand `bookings forecast`.
 struct ForecastCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "forecast",

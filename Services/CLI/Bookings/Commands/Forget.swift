@@ -3,7 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// `bookings forget`
+/// The subcommand `bookings forget`.
 struct Forget: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Erase names, addresses and comments from a person's bookings (GDPR); statistics are kept.",

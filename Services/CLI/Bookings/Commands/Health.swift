@@ -5,7 +5,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings health`
+/// The subcommand `bookings health`.
 struct Health: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Check the services, servers and backlogs, and suggest a fix for each problem.",
@@ -21,7 +21,8 @@ struct Health: AsyncParsableCommand {
 
     func run() async throws {
         try broker.checkScope(of: HealthReporter.bookingIntake.routingKey)
-        // A broker that can't be reached is a finding of the report, so this command connects by itself.
+        // This command does not use `Broker.connected`, because an unreachable broker must appear as a finding in the
+        // report.
         let client: BookingClient
         do throws(ClientError) {
             client = BookingClient(addresses: try BrokerAddresses.find(option: broker.options.url), name: broker.name)
@@ -36,7 +37,7 @@ struct Health: AsyncParsableCommand {
         } else {
             show(report)
         }
-        // Closing waits for the broker, which may be the problem.
+        // If the broker is unreachable, exit without closing the client, because closing would wait for the broker.
         if report.status == .unreachable { throw ExitCode(69) }
         await client.close()
         if report.status == .problem { throw ExitCode.failure }
@@ -73,7 +74,7 @@ struct Health: AsyncParsableCommand {
     private func servers(_ report: HealthReport) -> Table {
         var table = Table([.text("SERVER"), .text("SEEN BY"), .text("STATE"), .text("")])
         for server in report.servers {
-            // A finding has the detail of a failure.
+            // The detail of a failure is omitted here, because a finding already shows it.
             let note = server.state == .ok ? server.detail : nil
             table.add([.init(server.name), .init(server.service), cell(server.state), .init(note ?? "")])
         }

@@ -5,7 +5,7 @@ import CarameloLanguages
 import CarameloTime
 
 extension Broker {
-    /// Warns if the booking is another publisher's.
+    /// Returns the exit status for a booking's state, and warns if the booking belongs to a different publisher.
     /// - Returns: 0 confirmed, 1 rejected, cancelled or refused, 2 pending or unknown.
     func exitStatus(for answer: Answer<BookingStatus>) -> ExitCode {
         switch answer {
@@ -66,7 +66,7 @@ extension BookingOutcome {
         }
     }
 
-    /// Name and age, as far as they are known.
+    /// The passenger's name and age, as far as they are known.
     var passenger: String {
         "\(passengerName ?? "?")\(passengerAge.map { ", \($0) year\($0 == 1 ? "" : "s")" } ?? "")"
     }
@@ -78,7 +78,7 @@ extension BookingOutcome.Reason {
 }
 
 extension Price {
-    /// The parts of a price and their sum, one a line.
+    /// A table with one row for each part of a price, and a row for the total.
     static func table(fare: Int, discount: Int, tax: Int, petTax: Int, total: Int, currency code: String) -> Table {
         let currency = Currency(known: code)
         var table = Table([.text(""), .number("")])

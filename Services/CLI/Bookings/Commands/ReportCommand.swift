@@ -6,7 +6,7 @@ import CarameloLanguages
 import CarameloTime
 import CarameloWorkbook
 
-/// `bookings report`
+/// The subcommand `bookings report`.
 struct ReportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
@@ -65,7 +65,7 @@ struct ReportCommand: AsyncParsableCommand {
         if let output, let sheet { try sheet.save(to: output) }
     }
 
-    /// The dates as they were typed; with `--by` alone, the latest days.
+    /// The period of the report: the dates as typed or, with `--by` alone, the latest 30 days, 12 weeks or 12 months.
     private var days: (from: String?, to: String?) {
         guard let by, from == nil, to == nil else { return (from, to) }
         let today = Timestamp.now.local.day

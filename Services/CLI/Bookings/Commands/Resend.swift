@@ -3,7 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// `bookings resend`
+/// The subcommand `bookings resend`.
 struct Resend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Send a booking's current details to its current e-mail address.",

@@ -14,7 +14,7 @@ extension Spreadsheet {
     }
 
     /// Writes the spreadsheet to a file, or as CSV to standard output for `-`.
-    /// - Throws: the exit status if it fails. An earlier file of that name is then unchanged.
+    /// - Throws: the exit status if writing fails. An existing file of that name is then unchanged.
     func save(to path: String) throws {
         if path == "-" { return Output.standard.write(csv) }
         let file = try AtomicFile(path)

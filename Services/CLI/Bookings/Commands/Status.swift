@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloHistory
 import CarameloLanguages
 
-/// `bookings status`
+/// The subcommand `bookings status`.
 struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show a booking with its history, e-mails, group and dead letters.",

@@ -7,7 +7,7 @@ import CarameloLanguages
 import CarameloTime
 import UnixSignals
 
-/// `bookings watch`
+/// The subcommand `bookings watch`.
 struct Watch: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show every outcome and cancellation as it is published, until Ctrl-C.")
@@ -37,7 +37,7 @@ struct Watch: AsyncParsableCommand {
                 await group.next()
                 group.cancelAll()
             }
-            // The terminal has shown ^C in the line.
+            // End the line in which the terminal has echoed ^C.
             if !json, Output.standard.isTerminal { Output.standard.line() }
         } catch {
             Output.error.line("bookings: \("\(error)".printable)")

@@ -5,11 +5,11 @@ import CarameloLanguages
 import CarameloHistory
 import CarameloTime
 
-/// The values that identify a booking in a sentence or a table row.
+/// A booking's main details, for printing in a sentence, a table row or a list of facts.
 struct BookingSummary: Sendable {
     let number: Int
     let id: String
-    /// Nil while it is pending.
+    /// Nil while the booking is pending.
     private(set) var outcome: BookingOutcome?
     private(set) var details = HistoryStep.Details()
     private(set) var isFlightCancelled = false
@@ -38,7 +38,7 @@ struct BookingSummary: Sendable {
         isFlightCancelled = outcome.reason == .flightCancelled
     }
 
-    /// Adds what only the flight knows: a later cancellation, and the current route and times.
+    /// Updates the summary from its flight, which has the current route and times, and may have been cancelled since.
     mutating func complete(from flights: [String: Flight]) {
         guard let flight = details.flightID.flatMap({ flights[$0] }) else { return }
         details.departsAt = flight.departsAt
@@ -52,21 +52,21 @@ struct BookingSummary: Sendable {
     /// The departure in the origin's time.
     var departure: WallTime? { details.departsAt.map(airports.origin.wallTime) }
 
-    /// Nil if it is unknown or erased.
+    /// The passenger's name; nil if it is unknown or erased.
     var name: String? { details.passengerName.flatMap { $0.isEmpty ? nil : $0 } }
 
     var status: String { successor.map { "exchanged, replaced by \($0)" } ?? outcome?.standing.rawValue ?? "pending" }
 
-    /// `14 of Pedro Gil`
+    /// For example, `14 of Pedro Gil`.
     var numberAndName: String { "\(number)" + (name.map { " of \($0.printable)" } ?? "") }
 
-    /// `Booking 14 of Pedro Gil`
+    /// For example, `Booking 14 of Pedro Gil`.
     var title: String { "Booking \(numberAndName)" }
 
-    /// `AV10`, or `AV10 (cancelled)`
+    /// For example, `AV10`, or `AV10 (cancelled)`.
     var flight: String? { details.flightID.map { $0 + (isFlightCancelled ? " (cancelled)" : "") } }
 
-    /// Adds the rows for the flight, if it has one.
+    /// Adds the rows for the flight, if the booking has a flight.
     func addFlight(to facts: inout Table) {
         guard let flight else { return }
         facts.add(["Flight", .init(flight, isFlightCancelled ? .yellow : nil)])
@@ -112,7 +112,7 @@ struct BookingSummary: Sendable {
         facts.write(to: .standard, indent: 4)
     }
 
-    /// One row for each booking.
+    /// A table with one row for each booking.
     static func table(of bookings: [BookingSummary]) -> Table {
         let headings = ["PASSENGER", "DESTINATION", "FLIGHT", "DEPARTURE", "STATUS", "ID"]
         var table = Table([Table.Column.number("NUMBER")] + headings.map(Table.Column.text))
@@ -137,7 +137,8 @@ extension BookingHistory {
 }
 
 extension QueryClient {
-    /// The bookings with their flights, and pending ones with their requests, as far as these can be looked up.
+    /// Returns summaries of the bookings, completed with their flights and, for pending bookings, with their requests.
+    /// Details whose lookup fails are omitted.
     func summaries(of bookings: [BookingStatus]) async -> [BookingSummary] {
         await fetchInstallation()
         var summaries: [BookingSummary] = []

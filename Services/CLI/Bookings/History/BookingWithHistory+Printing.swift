@@ -7,16 +7,17 @@ import CarameloTime
 extension HistoryWords {
     static var terminal: HistoryWords { HistoryWords(language: .english, clock: .shown) }
 
-    /// The words for a booking's details, whose departures are in the time of its origin.
+    /// The wording for a booking's history, with departures in the time zone of the booking's origin.
     static func terminal(for booking: BookingSummary) -> HistoryWords {
         HistoryWords(language: .english, clock: booking.airports.origin.shownClock)
     }
 }
 
 extension BookingWithHistory {
-    /// Writes what follows the booking's own facts.
+    /// Prints the sections that follow a booking's details: what it waits for, its history, its group and its dead
+    /// letters.
     /// - Parameters:
-    ///   - relatives: ``otherMembers`` with names and flights.
+    ///   - relatives: the summaries of ``otherMembers``.
     ///   - isForPublisher: whether the login is a publisher's, which may not check the installation's health.
     func write(of summary: BookingSummary, relatives: [BookingSummary], isForPublisher: Bool) {
         let output = Output.standard
@@ -46,7 +47,7 @@ extension BookingWithHistory {
         for part in missingParts { Output.error.line(part.sentence.printable) }
     }
 
-    /// Since when a pending booking waits and for what, and which commands wait for its outcome.
+    /// Describes what a pending booking is waiting for and since when, and which commands wait for its outcome.
     private func waitingLines(_ words: HistoryWords, isForPublisher: Bool) -> [String] {
         var lines: [String] = []
         if booking?.outcome == nil, let since = history?.request?.at {

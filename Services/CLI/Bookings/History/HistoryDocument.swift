@@ -26,7 +26,7 @@ struct HistoryDocument: Encodable {
 }
 
 extension BookingWithHistory {
-    /// A part of the story whose query has failed.
+    /// A part of the output that is missing because its query has failed.
     struct MissingPart: Encodable {
         enum Part: String, Encodable {
             case steps, family

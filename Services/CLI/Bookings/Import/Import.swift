@@ -2,17 +2,11 @@ import ArgumentParser
 import CarameloCommandLine
 import UnixSignals
 
-/// `bookings import`: its options and exit status. ``ImportRun`` does the work.
+/// The subcommand `bookings import`, with its options and exit status. ``ImportRun`` does the work.
 ///
-/// A row passes through the folders in this order:
-/// 1. `Reading` turns a file of any format into rows of cells with their headings and formats (``TableReader``).
-/// 2. `Judging` gives each column a role (``Layout``), and reads the rows by it (``RecordReader``).
-/// 3. `Asking` shows that and asks what is open on a terminal, or stops a script (``ListReview``).
-/// 4. `Checking` validates and deduplicates each row, and gives it an id (``CheckedRows``).
-/// 5. `Sending` publishes the requests (``ImportSender``) and awaits their outcomes (``ImportOutcomes``).
-/// 6. `Reporting` counts, prints and records the result of each row (``ImportState``).
+/// The input file is called a list. Its rows pass through the subfolders in this order:
 ///
-/// `Comments` is the rest of `bookings comment --file`, which shares the first three.
+/// `bookings comment --file` shares the first three steps. The folder `Comments` has its remaining steps.
 struct Import: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
@@ -92,7 +86,7 @@ struct Import: AsyncParsableCommand {
     @OptionGroup(title: "Reading the file") var list: ListOptions
     @OptionGroup var broker: Broker
 
-    /// Whether it waits for outcomes.
+    /// Whether the import waits for outcomes.
     var isWaiting: Bool { !noWait && !list.dryRun }
 
     func validate() throws {
@@ -118,7 +112,7 @@ struct Import: AsyncParsableCommand {
     func run() async throws {
         let rules = try rules()
         let run: ImportRun
-        // Until here Ctrl-C ends the program at once, also at a question: nothing has been sent.
+        // During this setup, including its questions, Ctrl-C ends the program at once, because nothing has been sent.
         do throws(ImportFailure) {
             run = try await ImportRun(self, rules)
         } catch {

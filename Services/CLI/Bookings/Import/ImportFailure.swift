@@ -2,13 +2,13 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Why a list is not read to its end.
+/// An error that ends an import, with the message and the exit status to report.
 struct ImportFailure: Error, Equatable {
     let message: String
-    /// The exit status: 65 for what is in the file, 66 for a file that can't be read; for the broker see
-    /// ``ClientError``.
+    /// The exit status: 65 for invalid content, and 66 for an unreadable file. ``ClientError`` defines the statuses of
+    /// broker errors.
     let status: Int32
-    /// What is open, if that is the cause.
+    /// The unanswered questions that have stopped the import; empty for other failures.
     private(set) var questions: [Question] = []
 
     init(_ message: String, status: Int32 = 65) {
@@ -26,16 +26,15 @@ struct ImportFailure: Error, Equatable {
 
     init(_ question: Question) { self.init([question]) }
 
-    /// The file is empty.
     static let empty = ImportFailure("the file is empty: did the export fail?")
     static let noRows = ImportFailure("the file has a header, but no rows: did the export fail?")
-    /// The person at the terminal has not agreed.
+    /// The user has declined to continue.
     static let declined = ImportFailure("nothing was sent", status: 1)
 
     /// The message, and each question with the options that answer it.
     var lines: [String] { [message] + questions.flatMap(\.lines).map { "  " + $0 } }
 
-    /// Prints it. Statuses 65 and 66 are about the file, and name it.
+    /// Prints the failure. The statuses 65 and 66 concern the input file, so their message starts with its name.
     func show(file: String) {
         let name = [65, 66].contains(status) ? "\(file == "-" ? "standard input" : file): " : ""
         Output.error.line("bookings: " + (name + message).printable)

@@ -4,7 +4,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// One import, from the first byte to the last outcome.
+/// Runs one import: reads the file, sends its rows, and waits for their outcomes.
 struct ImportRun: Sendable {
     let command: Import
     let state: ImportState
@@ -14,7 +14,7 @@ struct ImportRun: Sendable {
     private let list: InferredList
     private let validator: ImportValidator
 
-    /// Connects, and settles how the file is read. Nothing is sent yet.
+    /// Connects to the broker, and determines how the file is read. No row is sent yet.
     init(_ command: Import, _ rules: ListRules) async throws(ImportFailure) {
         self.command = command
         state = ImportState(isJSON: command.broker.json, isWaiting: command.isWaiting)
@@ -51,7 +51,8 @@ struct ImportRun: Sendable {
         throw ImportFailure("this login is the publisher \(otherLogin), not \(broker.name)", status: 64)
     }
 
-    /// Past sales are read in the installation's currency and zone. Only a dry run does without the answer.
+    /// Fetches the installation's currency and time zone, which `--history` needs to read past sales. Only a dry run
+    /// continues without a reply.
     private static func fetchCurrencyAndZone(for command: Import, _ file: ImportFile, by client: BookingClient?)
         async throws(ImportFailure)
     {
@@ -92,7 +93,7 @@ struct ImportRun: Sendable {
         return result
     }
 
-    /// Reads the file and passes on the rows that can be sent.
+    /// Reads the file, and passes each batch of valid rows to `use`.
     private func readRows(_ use: ([ImportRow]) async throws(ImportFailure) -> Void) async throws(ImportFailure) {
         var checked = try await validator.rows(of: list, isLastPass: true)
         while let items = try await checked.next() {

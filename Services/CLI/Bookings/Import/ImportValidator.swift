@@ -2,13 +2,14 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// All that an import finds out before it sends a row, with the help of the services unless it is a dry run.
+/// Runs the checks that an import makes before it sends rows: it infers the columns, validates the rows, and looks for
+/// duplicates of earlier bookings. A dry run has no client, and skips the checks that query the services.
 struct ImportValidator: Sendable {
     private let command: Import
     private let file: ImportFile
     private let client: BookingClient?
     private let lookup: ImportLookup
-    /// The timeout for lookups, which an import can do without.
+    /// The timeout for lookups. It is short, because the import continues if a lookup fails.
     private let timeout: Duration
 
     init(_ command: Import, _ file: ImportFile, _ client: BookingClient?) async {
@@ -19,7 +20,7 @@ struct ImportValidator: Sendable {
         lookup = if let client { await ImportLookup(client, timeout: timeout) } else { ImportLookup() }
     }
 
-    /// Judges the columns, and on a terminal lets a person see and answer first.
+    /// Infers the role of each column. On a terminal, the user reviews the result and answers questions.
     func review(_ rules: ListRules) async throws(ImportFailure) -> InferredList {
         var lookup = lookup
         let review = ListReview(file: file, rules: rules) { values in
@@ -30,6 +31,8 @@ struct ImportValidator: Sendable {
         return try await review.onTerminal { list throws(ImportFailure) in try await showEstimate(list) }
     }
 
+    /// Checks all rows without sending them, and prints their count and total price.
+    /// - Returns: the question that asks the user to confirm the import.
     private func showEstimate(_ list: InferredList) async throws(ImportFailure) -> String {
         var estimate = await ImportEstimate(list)
         var checked = try await rows(of: list, isLastPass: false)
@@ -39,8 +42,8 @@ struct ImportValidator: Sendable {
         return command.rejected ? "Send the rejected rows again?" : "Send \(count.counted("row"))?"
     }
 
-    /// Begins to read and check the rows.
-    /// - Parameter isLast: whether the file is not read again afterwards.
+    /// Starts a pass over the file that reads and checks the rows.
+    /// - Parameter isLastPass: whether this is the last pass, after which piped input need not be buffered.
     func rows(of list: InferredList, isLastPass: Bool) async throws(ImportFailure) -> CheckedRows {
         var rows = ImportRows(list, batch: command.batch)
         rows.lookup = lookup
@@ -48,7 +51,8 @@ struct ImportValidator: Sendable {
         return CheckedRows(reader, rows, hasGroups: command.groups, client, timeout: timeout)
     }
 
-    /// Holds back possible duplicates of earlier bookings. `--batch` declares the rows to be new.
+    /// Removes possible duplicates of earlier bookings from `rows`, and reports them. The check is skipped if the user
+    /// has declared the rows to be new, for example with `--batch`.
     func holdBackDuplicates(_ rows: inout [ImportRow], of fileRows: inout ImportRows, _ state: ImportState) async {
         guard let client, !fileRows.allowsDuplicates, command.batch.isEmpty, !command.rejected,
             fileRows.lookup.mayQuerySimilar
@@ -63,8 +67,8 @@ struct ImportValidator: Sendable {
         for row in rows {
             let id = row.request.requestID
             let similar = found[id] ?? []
-            // A match doesn't count if it is another row of this file (twin siblings, say), or if an earlier import has
-            // booked this very row.
+            // A similar booking is not a duplicate if it comes from another row of this file (twins, for example), or
+            // if an earlier import has booked this same row.
             let isBooked = similar.contains { ImportHash.isRetry($0.requestID, of: id) }
             let matches = isBooked ? [] : similar.filter { !fileRows.hasGenerated(id: $0.requestID) }
             if let match = await firstInScope(among: matches, client) {
@@ -76,14 +80,15 @@ struct ImportValidator: Sendable {
         rows = remaining
     }
 
-    /// The first booking that is not known to be another publisher's than that of `--publisher`.
-    private func firstInScope(among bookings: [AlikeAnswer.Booking], _ client: BookingClient) async -> AlikeAnswer
-        .Booking?
-    {
+    /// Returns the first booking that may belong to the publisher that `--publisher` names. Only bookings that are
+    /// known to have a different publisher are skipped.
+    private func firstInScope(
+        among bookings: [AlikeAnswer.Booking], _ client: BookingClient
+    ) async -> AlikeAnswer.Booking? {
         guard let scope = command.broker.scope else { return bookings.first }
         for booking in bookings {
             let owner = try? await client.owner(of: booking.requestID, timeout: timeout)
-            // An earlier import with this option may have been booked as `unknown`.
+            // An earlier import with the same `--publisher` may have been stored under the publisher `unknown`.
             if [nil, scope.name, "unknown"].contains(owner) { return booking }
         }
         return nil

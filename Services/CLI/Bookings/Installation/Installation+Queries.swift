@@ -4,7 +4,8 @@ import CarameloCommandLine
 import CarameloContract
 
 extension QueryClient {
-    /// Asks for the installation's currency and time zone, unless they are known. A command can do without an answer.
+    /// Queries the installation's currency and time zone, unless they are known or the query has already failed. A
+    /// failure is recorded, but is not an error.
     func fetchInstallation() async {
         let installation = Installation.current
         if installation.isKnown || installation.hasQueryFailed { return }
@@ -14,7 +15,7 @@ extension QueryClient {
         if case .success(let list) = reply { installation.adopt(list) } else { installation.recordMissingReply() }
     }
 
-    /// All destinations; nil if a page is missing. The replies also describe the installation.
+    /// Fetches all destinations; nil if a query fails. The replies also set the installation's currency and time zone.
     func destinations() async -> [Destination]? {
         var destinations: [Destination] = []
         var after: String? = ""
@@ -32,17 +33,17 @@ extension QueryClient {
 }
 
 extension Broker {
-    /// Like ``QueryClient/destinations()``, for a value that can't be sent without the answer. It waits as long as
-    /// for a command's reply.
+    /// Like ``QueryClient/destinations()``, but for a command that can't be sent without the reply. It uses the timeout
+    /// for commands.
     func requiredDestinations(by client: BookingClient) async throws(ClientError) -> [Destination]? {
         await QueryClient(client, deadline: .now + options.commandLimit, scope: scope).destinations()
     }
 
-    /// Connects, and asks for the destinations.
+    /// Connects, and fetches the destinations.
     /// - Parameters:
-    ///   - missing: what is unknown without an answer.
-    ///   - advice: how to write the value so that it needs no answer.
-    /// - Throws: status 2 if booking-intake does not answer.
+    ///   - missing: the information that is needed, for the error message, such as "the currency".
+    ///   - advice: tells the user how to write the value so that it needs no query.
+    /// - Throws: status 2 if booking-intake does not reply.
     func requireDestinations(for missing: String, advice: String) async throws -> [Destination] {
         if let found = try await withClient({ client throws(ClientError) in try await requiredDestinations(by: client) }
         ) {
@@ -53,8 +54,9 @@ extension Broker {
         throw ExitCode(2)
     }
 
-    /// For a dry run, which also works without a broker: asks briefly, and otherwise assumes `CURRENCY` or its default.
-    /// - Returns: whether the installation has answered.
+    /// Fetches the installation's currency and time zone for a dry run, which must also work without a broker. If there
+    /// is no prompt reply, the currency is taken from `CURRENCY` or its default.
+    /// - Returns: whether booking-intake has replied.
     func fetchInstallationIfReachable() async -> Bool {
         if let addresses = try? BrokerAddresses.find(option: options.url) {
             let client = BookingClient(addresses: addresses, name: name)

@@ -5,9 +5,9 @@ import CarameloLanguages
 import CarameloLocking
 import CarameloTime
 
-/// What the command has learned about the installation: its currency and its time zone.
+/// Caches the installation's currency and time zone, which booking-intake reports.
 ///
-/// A command asks only if it reads or shows an amount or a time. Until an answer arrives, the defaults apply.
+/// A command queries them only if it reads or shows an amount or a time. Until a reply arrives, the defaults apply.
 final class Installation: Sendable {
     private struct State {
         var currency: Currency?
@@ -21,10 +21,10 @@ final class Installation: Sendable {
 
     private let state = Locked(State())
 
-    /// Whether the installation has answered.
+    /// Whether a reply has supplied the currency and the time zone.
     var isKnown: Bool { state.withLock { $0.timeZone != nil } }
 
-    /// Whether the command has asked in vain.
+    /// Whether a query has failed, and none has succeeded.
     var hasQueryFailed: Bool { state.withLock { $0.hasQueryFailed && $0.timeZone == nil } }
 
     /// The name of the installation's time zone.
@@ -33,7 +33,8 @@ final class Installation: Sendable {
     /// The currency in which amounts are read.
     static var currency: Currency { current.state.withLock { $0.currency } ?? .cop }
 
-    /// The replies of releases up to 0.5 have neither field.
+    /// Takes the currency and the time zone from a reply. The defaults apply to releases up to 0.5, which send neither
+    /// field.
     func adopt(_ list: DestinationList) {
         state.withLock {
             $0.currency = Currency(known: list.currency)
@@ -41,17 +42,17 @@ final class Installation: Sendable {
         }
     }
 
-    /// Takes the currency from another source than `query.destinations`.
+    /// Sets the currency from a source other than `query.destinations`.
     func adopt(_ currency: Currency) { state.withLock { $0.currency = currency } }
 
     func recordMissingReply() { state.withLock { $0.hasQueryFailed = true } }
 
-    /// Prints a note, but only once.
+    /// Prints a note to standard error, unless the same note has already been printed.
     func printOnce(_ text: String) {
         if state.withLock({ $0.printedNotes.insert(text).inserted }) { Output.error.line("bookings: \(text)") }
     }
 
-    /// An amount for people. It has no currency if the installation has not answered.
+    /// Formats an amount for display. The currency is omitted if the query for it has failed.
     static func amount(_ hundredths: Int) -> String {
         guard current.state.withLock({ $0.hasQueryFailed && $0.currency == nil }) else {
             return currency.write(hundredths)

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloContract
 import CarameloLanguages
 
-/// An amount as people type it into an option.
+/// An amount that the user has typed as an option's value. Its meaning may depend on the installation's currency.
 struct TypedAmount: ExpressibleByArgument {
     private let text: String
     /// The value, if the text means the same in every currency.
@@ -12,13 +12,13 @@ struct TypedAmount: ExpressibleByArgument {
     init?(argument: String) {
         let (before, number, after) = Currency.parts(of: argument)
         let marks = [before, after == "." ? "" : after].filter { !$0.isEmpty }
-        // Pesos allow the most notations.
+        // The number is checked as Colombian pesos, because that currency accepts the most notations.
         guard marks.allSatisfy(Currency.isMark), let value = Currency.cop.read(typed: number) else { return nil }
         text = argument
         plainValue = marks.isEmpty && Currency(known: "USD").read(typed: argument) == value ? value : nil
     }
 
-    /// The amount in hundredths. The installation is asked for its currency only if the result depends on it.
+    /// Returns the amount in hundredths. The installation's currency is queried only if the result depends on it.
     func hundredths(of option: String, _ broker: Broker) async throws -> Int {
         if let plainValue { return plainValue }
         if !Installation.current.isKnown {

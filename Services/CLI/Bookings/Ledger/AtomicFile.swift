@@ -5,8 +5,8 @@ import Glibc
 
 /// A file that changes only when its new content is complete.
 ///
-/// The content goes to `NAME.XXXXXX.partial` in the same folder, which ``commit()`` renames. That file is removed after a
-/// failure, and remains only if a signal ends the program.
+/// The content is written to `NAME.XXXXXX.partial` in the same folder, which ``commit()`` renames. That file is removed
+/// after a failure, and remains only if a signal ends the program.
 ///
 /// An existing file is overwritten instead if it cannot be replaced (a read-only folder, a mounted file), or would lose
 /// its owner or hard links. The content then waits in memory. A named pipe or a device is written directly.
@@ -17,7 +17,7 @@ final class AtomicFile {
         case overwrite(Descriptor)
     }
 
-    /// As the user has typed it.
+    /// The path as the user has typed it, for messages.
     let path: String
     /// The path without symbolic links, so that a link is followed and not replaced.
     private let target: String
@@ -62,7 +62,8 @@ final class AtomicFile {
         case .rename(let file, let partialPath, let earlier):
             guard fsync(file.number) == 0 else { throw Self.failure(path) }
             if rename(partialPath, target) == 0 { return }
-            // Only the attempt shows that the earlier file is a mount point.
+            // The rename fails if the existing file is a mount point, which can't be detected in advance. Overwrite the
+            // file instead.
             guard let earlier, let content = file.content(), earlier.overwrite(with: content) else {
                 throw Self.failure(path)
             }
@@ -73,7 +74,7 @@ final class AtomicFile {
         if case .rename(_, let partialPath, _) = method { unlink(partialPath) }
     }
 
-    /// Nil, with the reason in `errno`, if the file cannot be written.
+    /// Chooses how to write the file. Returns nil, with the reason in `errno`, if the file cannot be written.
     private static func method(for target: String, earlier: Descriptor?) -> Method? {
         let partialPath = "\(target).\(String(UInt32.random(in: 0x100000...0xffffff), radix: 16)).partial"
         let flags = O_RDWR | O_CREAT | O_EXCL

@@ -1,6 +1,6 @@
 import Glibc
 
-/// An open file. A method that fails leaves the reason in `errno`.
+/// Owns a file descriptor, and closes it on deinitialization. A method that fails leaves the reason in `errno`.
 final class Descriptor {
     let number: Int32
 

@@ -5,7 +5,7 @@ import CarameloLedger
 import CarameloTime
 import CarameloWorkbook
 
-/// The sums as a table, whose last row is the total.
+/// Formats the sums as a spreadsheet or a terminal table, whose last row is the total.
 extension LedgerSummary {
     func sheet(clock: LocalClock) -> Spreadsheet {
         let amounts =
@@ -26,7 +26,7 @@ extension LedgerSummary {
 
     private static let countHeadings = ["Sales", "Refunds"]
 
-    /// The columns that divide the refunds.
+    /// The headings of the columns that split the refunds into exchanges and cancellations.
     private static func refundHeadings(_ unit: String) -> [String] {
         ["Exchanges", "Exchanged" + unit, "Cancelled" + unit]
     }

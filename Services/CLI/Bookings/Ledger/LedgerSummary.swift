@@ -6,7 +6,8 @@ import CarameloLedger
 struct LedgerSummary: Encodable {
     enum Grouping: String, CaseIterable, Encodable { case route, flight, publisher }
 
-    /// What the rows of a line have in common. A field is nil if the grouping ignores it or the bookings lack it.
+    /// The key by which ledger rows are grouped into a line. A field is nil if the grouping ignores it or the bookings
+    /// lack it.
     struct Subject: Hashable {
         var flightID: String?
         var origin: String?

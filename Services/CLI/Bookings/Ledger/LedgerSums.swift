@@ -3,13 +3,13 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLedger
 
-/// The sums of some rows of the ledger. The amounts are net of refunds.
+/// The sums of a set of ledger rows. The amounts are net of refunds.
 struct LedgerSums: Encodable {
     private(set) var sales = 0
     private(set) var refunds = 0
-    /// The refunds that belong to exchanges.
+    /// The number of refunds that belong to exchanges.
     private(set) var exchanges = 0
-    /// The totals of these refunds, and of all other refunds. Neither is negative.
+    /// The amount refunded by exchanges, and the amount refunded by cancellations. Neither is negative.
     private(set) var exchanged = 0
     private(set) var paidBack = 0
     private var amounts: [LedgerAmount: Int] = [:]

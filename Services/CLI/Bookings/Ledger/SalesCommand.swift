@@ -7,7 +7,7 @@ import CarameloLedger
 import CarameloTime
 import CarameloWorkbook
 
-/// `bookings sales`
+/// The subcommand `bookings sales`.
 struct SalesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sales",
@@ -100,7 +100,8 @@ struct SalesCommand: AsyncParsableCommand {
         }
     }
 
-    /// The body names the publisher too, because a login without the publisher's key falls back on the general key.
+    /// Builds the query for a page. The body also names the publisher, because a login that may not use the publisher's
+    /// routing key falls back to the general key.
     private func query(after: String?) -> Unvalidated<SalesQuery> {
         let fields = [
             "from": from, "to": to, "destination": destination, "publisher": broker.scope?.name, "after": after,

@@ -19,7 +19,7 @@ final class SpreadsheetExport {
         file = path == "-" ? nil : try AtomicFile(path)
     }
 
-    /// - Parameter headings: only those of the first call are written.
+    /// - Parameter headings: evaluated and written only in the first call.
     func add(_ rows: [[Spreadsheet.Cell]], headings: @autoclosure () -> [String]) throws(ExitCode) {
         if writer == nil { writer = SpreadsheetWriter(title: title, headings: headings(), format: format) }
         let piece: [UInt8]
@@ -43,7 +43,7 @@ final class SpreadsheetExport {
             "\(NumberFormat.count(count)) row\(count == 1 ? "" : "s") written to \(file.path.printable)")
     }
 
-    /// Unless ``finish()`` has succeeded, removes what was written and says so.
+    /// Removes the partial file and prints an error, unless ``finish()`` has succeeded.
     func discardIfIncomplete() {
         guard !isComplete else { return }
         if let file {

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// A further passenger, as given to `--with`: `Luis Gómez, 9`.
+/// The value of one `--with` option: a passenger's name and age, such as `Luis Gómez, 9`.
 struct AdditionalPassenger: ExpressibleByArgument {
     let name: String
     let age: String
@@ -20,9 +20,9 @@ struct AdditionalPassenger: ExpressibleByArgument {
 extension Broker {
     /// Books several seats, all or none, and prints the outcomes.
     /// - Parameters:
-    ///   - groupID: also the prefix of the requests' ids.
+    ///   - groupID: the group's id, which is also the prefix of the request ids.
     ///   - requests: the fields of each request, without its id.
-    ///   - destination: as it was typed. If it is unknown, a similar destination is suggested.
+    ///   - destination: the destination as typed. If it is unknown, a similar destination is suggested.
     ///   - isWaiting: whether to wait for the outcome.
     func requestGroup(_ groupID: String, _ requests: [[String: FieldValue]], to destination: String?, isWaiting: Bool)
         async throws
@@ -85,7 +85,7 @@ private struct GroupRequest: Encodable {
 }
 
 extension GroupAnswer {
-    /// Prints the reply itself, for a trip that can't be looked up.
+    /// Prints the bookings in the reply. This is the fallback if the full trip can't be looked up.
     fileprivate func show() {
         Output.standard.line(Output.standard.styled("Group \(groupID.printable)", .bold))
         var table = Table([.number("NUMBER"), .text("ID"), .text("STATUS"), .number("PRICE"), .text("REASON")])

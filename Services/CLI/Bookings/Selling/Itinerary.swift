@@ -4,7 +4,7 @@ import CarameloLanguages
 
 /// The flights of a sale. They are checked before anything is sent, because the customer gets a mail about a rejection.
 struct Itinerary {
-    /// In the order in which they were given.
+    /// The flights, in the order of the options.
     let flights: [Flight]
 
     /// Refuses a `--destination` that none of the flights has. Case and accents are ignored.
@@ -25,7 +25,7 @@ struct Itinerary {
         throw TripProblem(code: .flightFull, message: message("has \(flight.availableSeats.counted("free seat"))"))
     }
 
-    /// Warns of each flight that does not continue the flight before it.
+    /// A warning for each flight that does not connect to the previous flight in time or place.
     var warnings: [String] {
         zip(flights, flights.dropFirst()).compactMap { earlier, later in
             if later.departsAt <= earlier.arrivesAt ?? earlier.departsAt {
@@ -40,7 +40,7 @@ struct Itinerary {
 }
 
 extension Broker {
-    /// Looks up flights, and waits for the whole timeout.
+    /// Fetches the flights, and waits up to the full timeout for each.
     /// - Returns: nil if a flight can't be looked up.
     /// - Throws: a ``TripProblem`` if a flight does not exist.
     func itinerary(of ids: [String]) async throws -> Itinerary? {

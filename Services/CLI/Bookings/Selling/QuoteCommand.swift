@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// `bookings quote`
+/// The subcommand `bookings quote`.
 struct QuoteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quote",

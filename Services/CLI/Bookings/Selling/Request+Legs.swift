@@ -12,7 +12,8 @@ extension Request {
 
     var flightIDs: [String] { flights.distinct }
 
-    /// A script's request is sent as it is typed if it needs no lookup, so that the script gets the services' outcome.
+    /// Whether the request is sent without local checks. That applies to a request without a flight, and to a script's
+    /// request that needs no lookup, so that the script receives the outcome from the services.
     var isSentAsTyped: Bool {
         if dryRun { return false }
         if flights.isEmpty { return true }
@@ -43,18 +44,18 @@ extension Request {
         }
     }
 
-    /// The legs to book, with the destinations of their flights, and the warnings about these flights.
+    /// Returns the legs to book, each with its flight's destination, and any warnings about the flights.
     func legs() async throws -> (legs: [Leg], warnings: [String]) {
         let typed = destinations.last.map { [Leg(destination: $0, flightID: flights.first)] }
         if isSentAsTyped || flights.isEmpty, let typed { return (typed, []) }
         guard let itinerary = try await broker.itinerary(of: flightIDs) else {
-            // The broker keeps the request until the services are back.
+            // A single leg with a typed destination is sent anyway. The broker queues it until the services are back.
             if flightIDs.count == 1, let typed { return (typed, []) }
             Output.error.line("bookings: the flights could not be looked up. Nothing was sent.")
             throw ExitCode(2)
         }
         try itinerary.check(destinations: destinations)
-        // A repeated request and a hold may already have their seats.
+        // Skip the check for free seats if a repeated request or a hold may already have its seats.
         if id == nil, hold == nil { try itinerary.check(seats: companions.count + 1) }
         return (itinerary.flights.map { Leg(destination: $0.destination, flightID: $0.flightID) }, itinerary.warnings)
     }

@@ -6,11 +6,11 @@ import CarameloContract
 extension Request {
     typealias Fields = [String: FieldValue]
 
-    /// Checks the expected total, and asks on a terminal.
-    /// - Returns: the requests with the prices at which they may be booked; nil for a dry run.
-    /// - Throws: status 1 if the answer is no.
+    /// Checks the expected total, and asks for confirmation on a terminal.
+    /// - Returns: the requests to send, with firm prices if they were quoted; nil for a dry run.
+    /// - Throws: status 1 if the user declines.
     func approve(_ requests: [Fields], expecting total: Int?, despite warnings: [String]) async throws -> [Fields]? {
-        // A quote does not know the prices of a hold.
+        // A sale from a hold is not quoted, because the hold has its own prices.
         let isQuotedTrip = flightIDs.count > 1 && hold == nil
         let asksUser = isQuotedTrip && broker.isInteractive && !consent.yes
         let checksTripTotal = isQuotedTrip && total != nil

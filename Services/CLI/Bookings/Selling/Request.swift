@@ -15,7 +15,7 @@ struct FareOptions: ParsableArguments {
     var promotion = false
 }
 
-/// `bookings request`
+/// The subcommand `bookings request`.
 struct Request: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Book one or more passengers on one or more flights, and wait for the outcome.",

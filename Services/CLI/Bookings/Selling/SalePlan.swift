@@ -22,7 +22,7 @@ struct SalePlan: Encodable {
     let total: Int
     let currency: String
 
-    /// - Parameter quotes: one for each request, at least one.
+    /// - Parameter quotes: one quote for each request; must not be empty.
     init(_ requests: [BookingRequest], _ quotes: [Quote]) {
         bookings = zip(requests, quotes).map {
             Line(
@@ -33,6 +33,7 @@ struct SalePlan: Encodable {
         currency = quotes[0].currency
     }
 
+    /// Refuses the sale if its price differs from the expected amount.
     /// - Parameter isOfAll: whether the amount is the total of all bookings, instead of the price of each.
     func require(_ expected: Int, isOfAll: Bool) throws(TripProblem) {
         guard let actual = (isOfAll ? [total] : bookings.map(\.totalPrice)).first(where: { $0 != expected }) else {

@@ -2,12 +2,14 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// An origin or a destination, in whose time a departure or an arrival is read and shown.
+/// The origin or the destination of a flight, with the time zone in which its departures or arrivals are read and
+/// shown.
 struct Airport: Sendable {
     var name: String?
-    /// The name of the place's own time zone. A place without a zone has the installation's.
+    /// The name of the airport's time zone; nil if the installation's zone applies.
     var zone: String?
-    /// Whether the place has no zone although other places have one, so that the installation's zone may be wrong.
+    /// Whether this airport has no zone although other airports have one. The installation's zone may then be wrong for
+    /// it.
     var lacksZone = false
 
     /// The zone for input; nil if the system does not know the zone.
@@ -16,10 +18,10 @@ struct Airport: Sendable {
     /// The zone for output.
     var shownClock: LocalClock { zone.flatMap(LocalClock.named) ?? .shown }
 
-    /// Why ``clock`` is nil.
+    /// The error message for the case that ``clock`` is nil.
     var unknownZone: String { zone.map { "\(LocalClock.UnknownZone(name: $0))".printable } ?? LocalClock.unknownZone }
 
-    /// The warning for a local time that is read at this place.
+    /// The warning to show if a local time is read for this airport; nil unless ``lacksZone`` is true.
     var zoneWarning: String? {
         guard lacksZone, let name else { return nil }
         return "\(name.shown) has no time zone, so its times are read as \(LocalClock.nameInUse): "
@@ -28,10 +30,10 @@ struct Airport: Sendable {
 
     func wallTime(_ time: Timestamp) -> WallTime { shownClock.wallTime(time) }
 
-    /// `2026-12-30 14:30 UTC+1 (Madrid time)`
+    /// Formats a time with the airport's name: `2026-12-30 14:30 UTC+1 (Madrid time)`.
     func labeled(_ time: Timestamp) -> String { wallTime(time).description + label }
 
-    /// `Wednesday, 30 December 2026, 14:30 UTC+1 (Madrid time)`
+    /// Formats a time in words: `Wednesday, 30 December 2026, 14:30 UTC+1 (Madrid time)`.
     func inWords(_ time: Timestamp) -> String { wallTime(time).inWords + label }
 
     private var label: String {
@@ -40,7 +42,7 @@ struct Airport: Sendable {
     }
 }
 
-/// The two places of a flight. The departure and the end of the sale are in the origin's time.
+/// The two airports of a flight. The departure and the end of the sale are in the origin's time zone.
 struct FlightAirports: Sendable {
     var origin = Airport()
     var destination = Airport()

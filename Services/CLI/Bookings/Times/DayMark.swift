@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// The `+1` with which timetables mark an arrival on the day after the departure. It looks like an offset from UTC.
+/// The suffix `+1`, with which timetables mark an arrival on the day after the departure. It must not be mistaken for a
+/// UTC offset.
 struct DayMark {
     /// The text before the mark.
     let time: String

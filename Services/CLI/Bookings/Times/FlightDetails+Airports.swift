@@ -1,10 +1,10 @@
 import CarameloClient
 import CarameloContract
 
-/// Checks the places in the options of `flight schedule` by the rules for a timetable.
+/// Checks the origin and the destination of `flight schedule`, with the same rules as for a timetable file.
 extension FlightDetails {
-    /// The options with the registered spelling of a new origin, and the warnings about the spelling. A spelling that
-    /// stored flights have is kept, because searches and changes compare origins exactly.
+    /// Corrects a new origin to its registered spelling, and returns the updated options with any warnings. A spelling
+    /// that stored flights already use is kept, because searches and changes compare origins exactly.
     func withCheckedOrigin(
         _ before: Flight?, among registered: [Destination], _ broker: Broker
     ) async throws -> (FlightDetails, warnings: [String]) {
@@ -21,11 +21,11 @@ extension FlightDetails {
         return (checked, [text.prefix(1).uppercased() + text.dropFirst() + "."])
     }
 
-    /// Names each place without a zone at which a local time is read.
+    /// Returns a warning for each airport that has no time zone although a local time is given for it.
     func zoneWarnings(departs: String?, at airports: FlightAirports, among registered: [Destination]) -> [String] {
         func isLocal(_ text: String?) -> Bool { text.map { TypedTime($0, in: nil) } == .needsZone }
         let arrival = arrives.map { DayMark($0)?.time ?? $0 }
-        // booking-intake refuses an unknown destination.
+        // An unknown destination needs no warning, because booking-intake refuses it.
         let isRegistered = registered.contains { $0.destination == airports.destination.name }
         let warnings = [
             isLocal(departs) || isLocal(saleEnds) ? airports.origin.zoneWarning : nil,
@@ -36,7 +36,7 @@ extension FlightDetails {
 }
 
 extension Broker {
-    /// Why an origin's spelling must not be corrected; nil if the services reply that no flight has that spelling.
+    /// Returns the reason to keep an origin's spelling; nil if the services confirm that no flight uses that spelling.
     fileprivate func reasonToKeep(_ origin: String) async throws -> String? {
         var query = FlightsQuery()
         query.origin = origin

@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// The time zone in which the command reads and shows times, unless a place has its own zone.
+/// The time zone in which the command reads and shows times, unless an airport has its own zone.
 extension LocalClock {
     static let nameInEnvironment = BrokerAddresses.variable(variable)
 
@@ -31,17 +31,17 @@ extension LocalClock {
         return "\(source): \(UnknownZone(name: nameInUse))".printable
     }
 
-    /// The zone of imported times that name no zone; nil for Colombia's. An installation in Colombian pesos keeps that
-    /// zone, because the id of an imported sale depends on its time.
+    /// The zone of imported times that have no offset; nil means Colombia's zone. An installation in Colombian pesos
+    /// always uses Colombia's zone, because the generated id of an imported sale depends on its time.
     static var ofImports: LocalClock? { Installation.currency == .cop ? nil : configured }
 }
 
 extension Timestamp {
-    /// The time for people: `2026-12-30 14:30 UTC−5`.
+    /// The time for display, such as `2026-12-30 14:30 UTC−5`.
     var local: WallTime { LocalClock.shown.wallTime(self) }
 }
 
 extension WallTime {
-    /// `Wednesday, 30 December 2026, 14:30 UTC−5`. A mistake in the date is easier to see in this form.
+    /// The time in the form `Wednesday, 30 December 2026, 14:30 UTC−5`, in which a wrong date is easier to notice.
     var inWords: String { "\(Words(language: .english).long(day)), \(minute) \(zone)" }
 }

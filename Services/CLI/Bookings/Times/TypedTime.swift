@@ -4,18 +4,20 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// A time as somebody has typed it into an option.
+/// The result of parsing a time that the user has typed into an option or a timetable.
 enum TypedTime: Equatable {
     case time(Timestamp)
-    /// It looks like a time, but does not name exactly one. The text says why.
+    /// The text is incomplete or ambiguous, for the given reason.
     case unclear(String)
-    /// It is a local time, and the zone is not known.
+    /// The text is a local time, and no zone was supplied.
     case needsZone
     case unreadable
 
-    /// Reads RFC 3339, and a date with a time of day as an import does. Without an offset the time is that of `zone`.
+    /// Parses RFC 3339, or a date and a time of day in the formats that an import accepts. A time without an offset is
+    /// read in `zone`.
     init(_ typed: String, in zone: LocalClock?, order: ImportDate.Order? = nil, century: Int? = nil) {
-        // The command and the mails write `UTC−5`, the mails in brackets.
+        // Accept times copied from this command's output or from mails, which write `UTC−5` with a Unicode minus sign.
+        // The mails add parentheses.
         let text = typed.cleaned.replacing("−", with: "-").filter { !"()".contains($0) }
         if let time = Timestamp(text.asTime) {
             self = .time(time)
@@ -65,7 +67,7 @@ enum TypedTime: Equatable {
 
 extension Broker {
     /// Checks the value of an option as far as that is possible without a time zone.
-    /// - Parameter field: its name in the message.
+    /// - Parameter field: the name of the field in the message.
     /// - Returns: whether the value is a local time.
     /// - Throws: status 1 for an unclear time, and 78 for a local time if `REPORT_TIME_ZONE` is invalid.
     func isLocalTime(_ typed: String?, for field: String) throws(ExitCode) -> Bool {
@@ -78,16 +80,16 @@ extension Broker {
         }
     }
 
-    /// Asks for the zones in which local times are read.
+    /// Fetches the destinations, whose time zones are needed to read local times.
     func requireZones() async throws -> [Destination] {
         try await requireDestinations(
             for: "the time zone", advice: "Add an offset to each time, as in \"2040-12-01 14:30 UTC+1\".")
     }
 
     /// Reads the value of an option. A local time needs ``requireZones()`` first.
-    /// - Parameter field: its name in the message.
-    /// - Returns: nil if it is nothing like a time.
-    /// - Throws: status 1 for an unclear time, and 78 for a local one without a known zone.
+    /// - Parameter field: the name of the field in the message.
+    /// - Returns: nil if the value is not a time at all.
+    /// - Throws: status 1 for an unclear time, and 78 for a local time without a known zone.
     func time(_ typed: String, at airport: Airport = Airport(), for field: String) throws(ExitCode) -> Timestamp? {
         switch TypedTime(typed, in: airport.clock) {
         case .time(let time): return time
@@ -109,7 +111,7 @@ extension Broker {
         return ExitCode(78)
     }
 
-    /// Prints a refusal in the form that the services give it, and returns its exit status.
+    /// Prints a refusal in the same format as a refusal from the services, and returns its exit status.
     func refusal(of field: String, _ problem: String) -> ExitCode {
         let reply = CommandReply.invalid([Problem(field: field, problem: problem, code: .malformed)])
         if json { Output.standard.line(JSON.encode(reply)) } else { explain(reply) }

@@ -2,14 +2,16 @@ import CarameloClient
 import CarameloContract
 import CarameloTime
 
-/// A new time zone for a place. Flights are stored in UTC, so the zone changes the local times of existing flights.
+/// Warns about the effect of changing an airport's time zone. Flights are stored in UTC, so a new zone changes the
+/// local times of existing flights.
 struct ZoneChange {
     private static let searchedDays = 100 * 365
 
     let airport: String
     let clock: LocalClock
 
-    /// Names the next departure and the next arrival whose local time changes, as far as they can be looked up.
+    /// Returns a warning with two examples: the next departure and the next arrival whose local time changes. A failed
+    /// lookup omits its example.
     func warnings(_ queries: QueryClient) async -> [String] {
         await queries.fetchInstallation()
         guard Installation.current.isKnown else { return [] }

@@ -27,7 +27,7 @@ struct FlightPlausibility {
         return warnings
     }
 
-    /// Whether an amount changes to a value that depends on the currency.
+    /// Whether the fare or the tax changes to a nonzero amount. Zero is the same in every currency.
     var setsAmount: Bool { changed(\.baseFare) ?? 0 > 0 || changed(\.tax) ?? 0 > 0 }
 
     var amountWarnings: [TimetableRemark] {

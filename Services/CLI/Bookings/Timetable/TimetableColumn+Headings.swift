@@ -1,9 +1,9 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Recognizes English and Spanish headings by their words. A heading with an unknown word names no column.
+/// Recognizes English and Spanish headings by their words. A heading with an unknown word matches no column.
 extension TimetableColumn {
-    /// What a word is about. The words that passenger lists also use are known as a ``Term``.
+    /// The meaning of a word in a heading. Words that passenger lists also use are represented by a ``Term``.
     private enum Subject: Hashable {
         case origin, departure, arrival, airport, seats, end, price
         case term(Term)
@@ -62,11 +62,11 @@ extension TimetableColumn {
     /// Whether a heading names a price, which may include the tax.
     static func isPrice(_ heading: String) -> Bool { subjects(of: heading).subtracting([.term(.total)]) == [.price] }
 
-    /// Whether headings use this folded word.
+    /// Whether a folded word is part of the vocabulary of headings.
     static func knows(_ word: String) -> Bool { !subjects(of: word).contains(.term(.unknown)) }
 
     private static func subjects(of heading: String) -> Set<Subject> {
-        // On its own, `Sale` is the Spanish opposite of `Llega`.
+        // As a whole heading, `Sale` is Spanish for "departs".
         if heading.folded == "sale" { return [.departure] }
         let hasZone = ColumnUnit(heading).zone != nil
         let unit = Currency.unit(in: heading)?.folded

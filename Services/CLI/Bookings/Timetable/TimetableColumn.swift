@@ -23,7 +23,7 @@ enum TimetableColumn: String, CaseIterable {
     var isTime: Bool { [.departsAt, .arrivesAt, .saleEndsAt, .date, .arrivalDate].contains(self) }
     var isAmount: Bool { self == .baseFare || self == .tax }
 
-    /// Letter case, spaces and punctuation are ignored.
+    /// Matches the heading of an exported column, ignoring case, spaces and punctuation.
     init?(exportedName: String) {
         let key = Heading.key(exportedName)
         guard let column = Self.exported.first(where: { $0.rawValue.folded == key }) else { return nil }
@@ -45,12 +45,13 @@ enum TimetableColumn: String, CaseIterable {
         }
     }
 
-    /// The place in whose time the column is read and written.
+    /// The airport in whose time zone the column is read and written.
     func airport(among airports: FlightAirports) -> Airport {
         self == .arrivesAt || self == .arrivalDate ? airports.destination : airports.origin
     }
 
-    /// The offset makes the file independent of the reader's zone, and stops spreadsheets from reformatting the time.
+    /// Formats a time with its offset. The offset makes the file independent of the reader's zone, and stops
+    /// spreadsheets from reformatting the time.
     private func timeCell(_ time: Timestamp, _ airports: FlightAirports) -> Spreadsheet.Cell {
         let local = String(airport(among: airports).wallTime(time).description.map { $0 == "−" ? "-" : $0 })
         let isExact = TypedTime(local, in: nil) == .time(time)

@@ -8,13 +8,13 @@ struct TimetableFile {
         var cells: [TimetableColumn: String] = [:]
         var formats: [TimetableColumn: Workbook.Format] = [:]
         var units = TimetableUnits()
-        /// Why the cells can't be used.
+        /// The reason why the row can't be used.
         var problem: TimetableRemark?
 
-        /// A cell without needless blanks; nil if the file lacks the column.
+        /// The cleaned text of a cell; nil if the file lacks the column.
         subscript(column: TimetableColumn) -> String? { cells[column]?.repaired.cleaned }
 
-        /// The id as written, and without needless blanks. The id of a stored flight may contain such blanks.
+        /// The flight id both as written and cleaned, because the id of a stored flight may contain extra spaces.
         var possibleIDs: [String] { [cells[.flightID], self[.flightID]].compactMap(\.self).filter { !$0.isEmpty } }
     }
 
@@ -24,7 +24,7 @@ struct TimetableFile {
     private(set) var rows: [Row] = []
     /// The parts of the file that were skipped, and the detected encoding.
     private(set) var notes: [String] = []
-    /// Doubts about whole columns.
+    /// Warnings that apply to whole columns.
     private(set) var warnings: [String] = []
     private let options: TimetableOptions
     private let rules: ListRules
@@ -49,7 +49,8 @@ struct TimetableFile {
         if rows.isEmpty { throw ImportFailure("the file contains no flights") }
     }
 
-    /// Refuses a column in a foreign currency. The file is read before the installation's currency is known.
+    /// Refuses a column in a foreign currency. This is a separate step, because the file is read before the
+    /// installation's currency is known.
     func checkCurrency() throws(ImportFailure) {
         for heading in amountHeadings {
             guard let currency = ColumnUnit.foreignCurrency(in: heading) else { continue }
@@ -90,7 +91,7 @@ struct TimetableFile {
         hasExportedNames = HeaderFit(header.names, rules).hasExportedNames
     }
 
-    /// A value without a heading often means that a separator has shifted the cells.
+    /// Reports a value in a column without a heading, which often means that a stray separator has shifted the cells.
     private static func strayValue(in row: TableRow, _ header: TableHeader) -> TimetableRemark? {
         let index = row.cells.indices.first { index in
             let lacksHeading = index >= header.names.count || header.names[index].isEmpty

@@ -3,12 +3,13 @@ struct TimetableOrigins {
     private let registered: [String]
     /// The first spelling of each unregistered origin, by its folded name.
     private var spellings: [String: String] = [:]
-    /// A timetable repeats a few origins in many rows.
+    /// A cache of the results, because a timetable repeats a few origins in many rows.
     private var results: [String: (name: String, warning: TimetableRemark?)] = [:]
 
     init(registered: [String]) { self.registered = registered }
 
-    /// Returns the name to store, which is that of a registered destination if only the spelling differs.
+    /// Returns the name to store, and any warning. An origin that differs from a registered destination only in case,
+    /// accents or spaces gets the registered spelling.
     mutating func check(_ origin: String) -> (name: String, warning: TimetableRemark?) {
         let result = results[origin] ?? compare(origin)
         results[origin] = result

@@ -1,16 +1,17 @@
 import CarameloContract
 import CarameloTime
 
-/// Finds rows that would put the seats of an aircraft on sale twice.
+/// Finds rows that probably duplicate another flight, which would put the seats of one aircraft on sale twice.
 extension TimetablePlan {
     /// Flights that share an identity are probably the same flight.
     private enum Identity: Hashable {
         case departure(route: String, milliseconds: Int64)
-        /// The id without letter case, punctuation and leading zeros, which spreadsheets and people change.
+        /// The id without case, punctuation and leading zeros, which spreadsheets and users tend to change.
         case id([String], day: Int)
     }
 
-    /// The periods in which stored flights can be duplicates. The margin of a day allows for the services' time zone.
+    /// The periods to search for stored flights that a row may duplicate. The margin of a day allows for the services'
+    /// time zone.
     var periodsOfNewDepartures: [ClosedRange<Day>] {
         let days = entries.filter(\.isNewDeparture).compactMap { $0.command?.departsAt.local.day }
         var periods: [ClosedRange<Day>] = []

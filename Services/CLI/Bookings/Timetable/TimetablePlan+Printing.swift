@@ -4,7 +4,7 @@ import CarameloLanguages
 import CarameloWorkbook
 
 extension TimetablePlan {
-    /// Changes are always listed in full.
+    /// The preview truncates only the list of new flights. Changed flights are always listed in full.
     private static let maxNewFlightsShown = 20
 
     private struct JSONRow: Encodable {

@@ -4,14 +4,14 @@ import CarameloLanguages
 extension TimetablePlan {
     private typealias Finding = (location: RowLocation, flightID: String, remark: TimetableRemark)
 
-    /// Names the line of every row that has a warning.
+    /// The warnings for printing. They list the line number of every affected row.
     var warningLines: [String] {
         fileWarnings + Self.lines(for: entries.filter { $0.action != .problem }, maxTexts: 20, maxRanges: .max)
     }
 
     var problemLines: [String] { Self.lines(for: entries.filter { $0.action == .problem }, maxTexts: 3, maxRanges: 20) }
 
-    /// - Parameter maxTexts: a kind of remark that has more different texts is reported with its first text only.
+    /// - Parameter maxTexts: if one kind of remark has more distinct texts than this, only its first text is shown.
     private static func lines(for entries: [Entry], maxTexts: Int, maxRanges: Int) -> [String] {
         let findings: [Finding] = entries.flatMap { entry in entry.remarks.map { (entry.location, entry.flightID, $0) }
         }
@@ -30,13 +30,13 @@ extension TimetablePlan {
         }
     }
 
-    /// The groups are in the order of their first rows.
+    /// Groups the findings by a key. The groups are in the order of their first rows.
     private static func grouped(_ findings: [Finding], by key: (TimetableRemark) -> String) -> [[Finding]] {
         Dictionary(grouping: findings.indices) { key(findings[$0].remark) }.values.sorted { $0[0] < $1[0] }
             .map { indices in indices.map { findings[$0] } }
     }
 
-    /// `2-9` and `14`
+    /// Merges consecutive lines into ranges, such as `2-9` and `14`.
     private static func lineRanges(_ locations: [RowLocation]) -> [String] {
         var ranges: [(first: RowLocation, last: Int)] = []
         for location in locations {

@@ -4,8 +4,9 @@ import CarameloContract
 extension TimetablePlan {
     /// The indices of the changes, in batches that are sent one after another.
     ///
-    /// Flights with passengers move one at a time: first those that are brought forward, from the earliest on, and then
-    /// the others, from the latest on. Otherwise, moving both flights of a trip could report the trip as broken.
+    /// Flights with passengers are moved one at a time. Flights that move to an earlier time go first, in ascending
+    /// order of departure. The other flights follow in descending order. Otherwise, moving both flights of a trip could
+    /// report the trip as broken.
     var batches: [[Int]] {
         var independent: [Int] = []
         var moves: [(index: Int, from: Timestamp, to: Timestamp)] = []

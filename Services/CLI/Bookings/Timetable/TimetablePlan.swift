@@ -21,7 +21,7 @@ struct TimetablePlan {
         var isChange: Bool { action == .new || action == .changed }
         var terms: SaleTerms? { command?.terms(after: stored) }
 
-        /// The taken and held seats whose departure changes.
+        /// The number of taken and held seats whose departure changes.
         var movedSeats: Int {
             guard action == .changed, let stored, stored.departsAt != command?.departsAt else { return 0 }
             return stored.seatsInUse
@@ -57,7 +57,7 @@ struct TimetablePlan {
         }
     }
 
-    /// Whether the plan would apply a change about which there is a warning.
+    /// Whether any row to be applied has a warning, or is affected by a warning about the whole file.
     var hasChangesWithWarnings: Bool {
         entries.contains { entry in
             let hasWarnings = !entry.remarks.isEmpty || !fileWarnings.isEmpty
@@ -73,7 +73,7 @@ struct TimetablePlan {
 
     func count(_ action: Action) -> Int { entries.count { $0.action == action } }
 
-    /// Rejects the rows that change the departure of passengers.
+    /// Rejects the rows that change the departure of a flight with passengers or held seats.
     mutating func rejectMoves() {
         for (index, entry) in entries.enumerated() where entry.movedSeats > 0 {
             let passengers = entry.movedSeats.counted("passenger")
@@ -115,7 +115,7 @@ struct TimetablePlan {
         return entry
     }
 
-    /// The places that the flight has once the row is applied.
+    /// The airports that the flight will have after the row is applied.
     private mutating func airports(of row: TimetableFile.Row, _ stored: Flight?) -> FlightAirports {
         var origin = stored?.origin
         if let typed = row[.origin], typed != origin, row.cells[.origin] != origin {
@@ -132,7 +132,7 @@ struct TimetablePlan {
         }
         var terms = command.terms(after: stored)
         if let stored, stored.status == .cancelled {
-            // The cancellation has removed the seats.
+            // A cancelled flight has no seats, so the number of seats is not compared.
             terms.seats = stored.seats
             if terms != stored.terms { return (.problem, ["the flight is cancelled and can't be changed"]) }
             return status == .cancelled ? (.unchanged, []) : (.skipped, ["the flight stays cancelled"])

@@ -36,7 +36,7 @@ struct TimetableRowReader {
         command.tax = update(.tax, amount)
         command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
         warnings = times.warnings.distinct
-        // Cleaning an exported name must not turn it into a change.
+        // A cell that equals the stored name must not become a change because its spaces were cleaned.
         if let stored, row.cells[.destination] == stored.destination { command.destination = stored.destination }
         if row.cells[.origin] == stored?.origin { command.origin = .keep }
         guard problems.isEmpty else { return nil }
@@ -78,7 +78,7 @@ struct TimetableRowReader {
     }
 
     private static func count(_ column: TimetableColumn, _ text: String) throws -> Int {
-        // Pesos are written as counts are: `1,200` has no decimals.
+        // Counts are parsed like Colombian pesos, so that the comma in `1,200` is a thousands separator.
         guard let hundredths = Currency.cop.read(typed: text), hundredths.isMultiple(of: 100) else {
             throw TimetableRemark(column, text, "must be a whole number")
         }

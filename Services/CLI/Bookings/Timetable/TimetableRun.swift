@@ -3,7 +3,8 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// `bookings flight schedule --file`: compares a timetable with the stored flights, and sends the differences.
+/// Implements `bookings flight schedule --file`, which compares a timetable with the stored flights and sends the
+/// differences.
 struct TimetableRun {
     let options: TimetableOptions
     let isConfirmed: Bool
@@ -20,7 +21,7 @@ struct TimetableRun {
             error.show(file: path)
             throw ExitCode(error.status)
         }
-        // Only --yes applies a file, so it can't also mean that the warnings have been read.
+        // --yes is needed to apply any file, so it does not show that the user has read the warnings.
         let asks =
             isConfirmed && !force && broker.isInteractive && plan.hasChangesWithWarnings && plan.count(.problem) == 0
         if asks {
@@ -70,7 +71,7 @@ struct TimetableRun {
             switch answer {
             case .answered(let flight): flights[flight.flightID] = flight
             case .failed(let reply) where reply.code == .notFound || reply.code == .invalidRequest: break
-            // Taking this flight for a new flight could move its passengers.
+            // Stop, because treating an existing flight as new could move its passengers.
             case .failed(let reply): throw .unreadable(reply.reason)
             }
         }

@@ -24,7 +24,7 @@ struct TimetableTimeReader {
         let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
         let statedDay = try day(in: dateColumn)
         let departureDay = departure.map { (row.units.zones[column] ?? airports.origin.shownClock).day(of: $0) }
-        // If the departure has a `+1` too, both are offsets.
+        // If the departure also ends in `+1`, both suffixes are UTC offsets instead of day marks.
         let mark = column == .arrivesAt && DayMark(row[.departsAt] ?? "") == nil ? DayMark(text) : nil
 
         guard let clock = Self.timeOfDay(mark?.time ?? text) else {
@@ -54,7 +54,8 @@ struct TimetableTimeReader {
             day = day.advanced(by: column == .arrivesAt ? 1 : -1)
         }
         var time = try read("\(day) \(clock)", column)
-        // The arrival follows the departure, and the end of the sale precedes it. An offset can add a second day.
+        // Shift the day until an arrival follows the departure, or an end of sale precedes it. An explicit offset can
+        // make a second shift necessary.
         for _ in 1...2 where column == .arrivesAt ? time < departure : time > departure {
             day = day.advanced(by: column == .arrivesAt ? 1 : -1)
             time = try read("\(day) \(clock)", column)
@@ -62,8 +63,9 @@ struct TimetableTimeReader {
         return time
     }
 
-    /// Whether a local time is on the wrong side of the departure with every offset that applies around the departure.
-    /// Such a time belongs to another day, so it does not matter whether the clocks skip or repeat it.
+    /// Whether a local time is on the wrong side of the departure: an arrival before it, or an end of sale after it.
+    /// This must hold for the zone's offsets both before and after the departure. Such a time belongs to another day,
+    /// so it does not matter whether a daylight saving change skips or repeats it.
     private static func isOutOfOrder(
         _ text: String, in zone: LocalClock, _ column: TimetableColumn, departure: Timestamp
     ) -> Bool {

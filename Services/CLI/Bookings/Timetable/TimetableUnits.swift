@@ -1,7 +1,7 @@
 import CarameloTime
 
-/// The zones, date orders and scales of a sheet's columns. Headings and options set them. A title is free text, so it
-/// only raises a doubt.
+/// The time zones, date orders and amount scales of a sheet's columns, as set by headings and options. A title is free
+/// text, so it never sets a unit; it can only cause a warning or a problem.
 struct TimetableUnits {
     private(set) var zones: [TimetableColumn: LocalClock] = [:]
     private(set) var orders: [TimetableColumn: ImportDate.Order] = [:]

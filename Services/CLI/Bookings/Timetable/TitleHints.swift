@@ -14,7 +14,7 @@ struct ZoneHint {
 
     init?(_ title: String) {
         self.title = title
-        // `Exported at 09:15 UTC` says nothing about the table.
+        // Ignore a zone that follows a time of day, because `Exported at 09:15 UTC` says nothing about the table.
         let parts = title.split(separator: " ")
         let text = zip([""] + parts, parts).filter { before, part in
             ![before, part].contains { $0.first?.isNumber == true && $0.contains(":") && $0.last?.isNumber == true }
@@ -26,7 +26,7 @@ struct ZoneHint {
         let name = isZulu ? "UTC" : ColumnUnit(text).zone
         if isZulu || words.contains("utc") || words.contains("gmt") {
             zone = name.flatMap(LocalClock.init(typed:))
-            // `Local times, not UTC`
+            // A title such as `Local times, not UTC` mentions UTC without meaning it.
             isCertain = name != "UTC" || !words.contains { $0.singular == "local" }
             return
         }
@@ -37,13 +37,14 @@ struct ZoneHint {
         isCertain = hasAbbreviation && namesTimes
     }
 
-    /// `Madrid time`, `times in Madrid` and `hora de Madrid`, but not `hora de salida` or `local time`.
+    /// Whether the words name a location's time, as in `Madrid time`, `times in Madrid` and `hora de Madrid`, but not
+    /// `hora de salida` or `local time`.
     private static func namesPlaceOfTime(_ words: [String]) -> Bool {
         words.indices.contains { index in
             guard ["time", "timezone", "hora", "horaria"].contains(words[index].singular) else { return false }
             if words[index] == "time", index > 0, !TimetableColumn.knows(words[index - 1]) { return true }
             let rest = words[(index + 1)...].drop { ["de", "del", "en", "in", "are", "zone"].contains($0) }
-            // `Flight times summer 2040`
+            // A plural without a preposition names no location, as in `Flight times summer 2040`.
             if words[index].hasSuffix("s"), rest.startIndex == index + 1 { return false }
             return rest.first.map { !TimetableColumn.knows($0.singular) } ?? false
         }
@@ -63,7 +64,7 @@ struct AmountHint {
         self.title = title
         self.unit = unit
         let words = title.words
-        // `USD`, `€` or `en dólares`, but not `Bolívar`.
+        // Match `USD`, `€` or `en dólares`, but not a name such as `Bolívar`.
         let isUnit =
             unit.count <= 3
             || zip(words, words.dropFirst()).contains { ["in", "en"].contains($0) && $1 == unit.folded }

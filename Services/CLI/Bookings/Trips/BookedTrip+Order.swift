@@ -20,7 +20,7 @@ extension BookedTrip {
         }.distinct
     }
 
-    /// The departure before all exchanges and changes.
+    /// The departure that was originally sold, before any exchange or change.
     private func soldDeparture(of booking: BookingSummary, _ queries: QueryClient) async -> Timestamp? {
         var first = booking
         while let replaced = bookings.first(where: { $0.id == first.outcome?.replaces }) { first = replaced }

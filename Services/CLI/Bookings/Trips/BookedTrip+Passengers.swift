@@ -15,7 +15,7 @@ extension BookedTrip {
         return Set(flights).count == flights.count ? alike : [booking]
     }
 
-    /// One of the given bookings for each passenger.
+    /// Returns one representative booking for each distinct passenger among the given bookings.
     func passengers(of bookings: [BookingSummary]) -> [BookingSummary] {
         var seen: Set<Int> = []
         return bookings.filter { booking in
@@ -25,7 +25,7 @@ extension BookedTrip {
         }
     }
 
-    /// The bookings of the one passenger whom a text names.
+    /// Returns the bookings of the passenger that a text identifies. The text must match exactly one passenger.
     /// - Parameter text: the number of any of the passenger's bookings, the whole name, or the beginnings of words of
     ///   the name. Case and accents are ignored.
     func passenger(named text: String) throws(TripProblem) -> [BookingSummary] {

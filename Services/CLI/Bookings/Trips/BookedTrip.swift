@@ -6,33 +6,34 @@ import CarameloLanguages
 /// A trip as `query.trip` returns it, with the current times of its flights.
 struct BookedTrip: Sendable {
     let groupID: String?
-    /// By booking number, including cancelled, replaced and rejected bookings.
+    /// The bookings in the order of their numbers, including cancelled, replaced and rejected bookings.
     let bookings: [BookingSummary]
     /// The flights that a passenger can no longer take in their order.
     var outOfOrder: [FlightConflict]?
-    /// The time that decides which flights have departed.
+    /// The current time, which determines whether a flight has departed.
     var now = Timestamp.now
 
     var confirmed: [BookingSummary] { bookings.filter(\.isConfirmed) }
 
     func hasDeparted(_ booking: BookingSummary) -> Bool { booking.details.departsAt.map { $0 <= now } ?? false }
 
-    /// ` of group family-7`; empty for a trip without a group.
+    /// A suffix such as ` of group family-7`; empty for a trip without a group.
     var ofGroup: String { groupID.map { " of group \($0.printable)" } ?? "" }
 
-    /// `, sold by shop-7`. The seller has taken the payment, and so usually makes the refund.
+    /// A suffix such as `, sold by shop-7`. It is shown because the publisher has taken the payment, and usually makes
+    /// the refund.
     var soldBy: String { bookings.compactMap(\.outcome?.publisher).first.map { ", sold by \($0.printable)" } ?? "" }
 }
 
 extension BookingSummary {
     var isConfirmed: Bool { outcome?.status == .confirmed }
 
-    /// Whether the booking was cancelled without a replacement.
+    /// False for a booking that an exchange has replaced.
     var isCancelledWithoutReplacement: Bool { outcome?.standing == .cancelled }
 }
 
 extension [BookingSummary] {
-    /// `Pedro Gil (14), Eva Gil (15)`
+    /// The first passengers with their booking numbers, such as `Pedro Gil (14), Eva Gil (15)`.
     var namesAndNumbers: String {
         let limit = 8
         let rest = count > limit ? " and \(count - limit) more" : ""
@@ -44,7 +45,7 @@ extension [BookingSummary] {
 }
 
 extension QueryClient {
-    /// Adds the flights to a reply, as far as they can be looked up.
+    /// Completes the reply to `query.trip` with the flights that can be looked up.
     func complete(_ trip: TripBookings) async -> BookedTrip {
         BookedTrip(groupID: trip.groupID, bookings: await summaries(of: trip.bookings), outOfOrder: trip.outOfOrder)
     }

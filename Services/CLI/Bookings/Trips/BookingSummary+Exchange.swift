@@ -6,7 +6,7 @@ extension BookingSummary {
     /// details and the promotion are kept.
     /// - Parameters:
     ///   - target: the new flight; nil to keep the flight.
-    ///   - hasPet: nil to keep the pet, or its absence.
+    ///   - hasPet: whether the new booking has a pet; nil to keep the current value.
     /// - Returns: nil if the passenger's data has been erased.
     func replacement(on target: Flight?, hasPet: Bool?) -> BookingRequest? {
         guard name != nil, let outcome, var request = BookingRequest(requestID: "", copying: outcome) else {

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
 
-/// The argument that names a trip by whatever the caller knows.
+/// The argument that identifies a trip by a booking number, a request id or a group id.
 struct TripName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request, group }
 
@@ -27,7 +27,8 @@ struct TripName: ParsableArguments {
         throw TripProblem.ambiguous("\(text.shown) matches several trips. Add \(choices.joined(separator: ", or ")).")
     }
 
-    /// The different trips that the text can mean. An id may consist of digits, and a group may have a request's id.
+    /// Returns the distinct trips that the text can mean. There may be several, because an id may consist of digits,
+    /// and a group id may equal a request id.
     private func matches(_ broker: Broker, _ client: BookingClient) async throws(ClientError) -> [Match] {
         var matches: [Match] = []
         for kind in by.map({ [$0] }) ?? Kind.allCases {

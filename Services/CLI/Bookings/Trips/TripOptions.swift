@@ -39,9 +39,9 @@ struct TripOptions: ParsableArguments {
         throw TripProblem.unknownFlight(id)
     }
 
-    /// Shows the plan, and asks on a terminal.
+    /// Shows the plan, and asks for confirmation on a terminal.
     /// - Returns: false for a dry run, and for a plan without bookings.
-    /// - Throws: status 1 if the answer is no.
+    /// - Throws: status 1 if the user declines.
     func approves(_ plan: TripPlan) throws -> Bool {
         guard plan.bookings.count <= BookingGroup.sizes.upperBound else {
             throw TripProblem.ambiguous(
@@ -90,7 +90,7 @@ struct TripOptions: ParsableArguments {
 
     static let unchanged = "This command has changed nothing."
 
-    /// Runs `send`, and says what to do if no reply arrives.
+    /// Runs `send`. If it times out, tells the user that the command can be repeated.
     static func mayTimeOut<Value>(_ send: () async throws(ClientError) -> Value) async throws(ClientError) -> Value {
         do {
             return try await send()

@@ -7,7 +7,7 @@ import CarameloTime
 struct TripPlan: Encodable {
     let trip: BookedTrip
     let bookings: [BookingSummary]
-    /// `Cancel`, for the heading.
+    /// The verb of the heading, such as `Cancel`.
     let verb: String
     /// The state that makes the command unnecessary, such as `cancelled`.
     let goal: String

@@ -3,7 +3,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// Why a command about a trip sends nothing.
+/// An error that a sale or a trip command detects locally, before it sends anything.
 struct TripProblem: Error, Equatable {
     /// The problem in the form of a refusal. Its `detail` consists of whole sentences.
     let reply: CommandReply
@@ -18,7 +18,7 @@ struct TripProblem: Error, Equatable {
         TripProblem(code: .unknownFlight, message: "There is no flight \(id.shown): see `bookings flight list`.")
     }
 
-    /// The options leave open which bookings are meant.
+    /// A problem for options that don't identify the bookings unambiguously.
     static func ambiguous(_ message: String) -> TripProblem { TripProblem(code: .invalidRequest, message: message) }
 
     var status: ExitCode {

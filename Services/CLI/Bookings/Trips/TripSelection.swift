@@ -33,7 +33,8 @@ struct TripSelection {
         throw .ambiguous("A name belongs to one passenger. Choose with --passenger: \(people.namesAndNumbers).")
     }
 
-    /// The bookings of the legs, or all bookings that have not been flown.
+    /// The bookings to cancel: the bookings on the selected legs or, without `--leg`, all bookings that have not been
+    /// flown.
     func toCancel() throws(TripProblem) -> [BookingSummary] {
         let bookings = try onLegs(trip.bookings.filter { $0.isConfirmed || $0.isCancelledWithoutReplacement })
         let unflown = bookings.filter { $0.isConfirmed && !trip.hasDeparted($0) }
@@ -57,7 +58,7 @@ struct TripSelection {
     /// The bookings to replace.
     /// - Parameters:
     ///   - target: the new flight; nil to keep the flights.
-    ///   - hasPet: whether the new bookings have a pet; nil to keep that.
+    ///   - hasPet: whether the new bookings have a pet; nil to keep the current value.
     func toExchange(to target: Flight?, hasPet: Bool?) throws(TripProblem) -> [BookingSummary] {
         func isDone(_ booking: BookingSummary) -> Bool {
             (target == nil || booking.details.flightID == target?.flightID)
@@ -76,12 +77,13 @@ struct TripSelection {
         if bookings.contains(where: trip.hasDeparted) {
             throw departed(bookings.filter(trip.hasDeparted), "To rebook a missed flight, use `bookings trip move`.")
         }
-        // One pet must not be charged to the whole family.
+        // Adding a pet requires `--passenger`, because every member of a family would otherwise be charged for it.
         let people = trip.passengers(of: trip.confirmed)
         guard hasPet == true, passengers.isEmpty, people.count > 1 else { return bookings }
         throw .ambiguous("Say with --passenger who travels with the pet: \(people.namesAndNumbers).")
     }
 
+    /// Returns the bookings that leave their flight for `target`, except those for which `isDone` is true.
     private func leaving(for target: Flight, isDone: (BookingSummary) -> Bool) throws(TripProblem) -> [BookingSummary] {
         guard legs.count < 2 else { throw .ambiguous("--to replaces one leg. Run the command once for each --leg.") }
         let (leg, own) = (legs.first, ofPassengers(trip.confirmed))
@@ -103,8 +105,8 @@ struct TripSelection {
         return bookings
     }
 
-    /// The flight that `target` replaces: the only other flight on the same route. Nil stands for bookings without a
-    /// flight.
+    /// Returns the flight that `target` replaces, which must be the only other flight on the same route. Nil stands for
+    /// bookings without a flight.
     private func onlyLeg(among bookings: [BookingSummary], like target: Flight) throws(TripProblem) -> String? {
         if bookings.isEmpty { throw noBookings(on: legs.first) }
         let onRoute = bookings.filter { $0.hasRoute(of: target) }
@@ -133,7 +135,8 @@ struct TripSelection {
         return try require(own.filter { legs.isEmpty || $0.details.flightID.map(legs.contains) == true })
     }
 
-    /// Returns the bookings, unless there is none at all, or none for a named passenger.
+    /// Returns the bookings unchanged. Throws if the list is empty, or has no booking for one of the selected
+    /// passengers.
     private func require(_ bookings: [BookingSummary]) throws(TripProblem) -> [BookingSummary] {
         if bookings.isEmpty { throw noBookings(on: legs.first) }
         let numbers = Set(bookings.map(\.number))

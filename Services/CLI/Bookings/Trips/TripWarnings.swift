@@ -98,10 +98,11 @@ extension BookingSummary {
 }
 
 extension Broker {
-    /// The warnings that follow from a trip. If the trip can't be looked up, as with the services or the broker
-    /// definitions of 0.5, there is no warning.
+    /// Looks up a trip, and returns the warnings that the closure derives from it. There are no warnings if the lookup
+    /// fails, as it does with the services or the broker definitions of release 0.5.
     func warnings(about query: TripQuery, _ warnings: (BookedTrip) -> [String]) async throws -> [String] {
-        // A person waits for a restarting service, because the answer decides whether there is a question.
+        // On a terminal, wait long enough for a service to restart, because the reply determines whether the user must
+        // confirm.
         let limit = isInteractive ? timeout : lookupTimeout
         return try await withClient { client throws(ClientError) -> [String] in
             guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: limit) else {

@@ -3,7 +3,7 @@ import CarameloCommandLine
 import CarameloContract
 
 extension Trips {
-    /// `bookings trip cancel`
+    /// The subcommand `bookings trip cancel`.
     struct CancelTrip: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel", abstract: "Cancel legs of a trip, or all its bookings that have not been flown.",

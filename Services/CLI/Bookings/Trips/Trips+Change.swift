@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloHistory
 
 extension Trips {
-    /// `bookings trip change`
+    /// The subcommand `bookings trip change`.
     struct ChangeTrip: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "change", abstract: "Correct the contact details of a trip, or a passenger's name.",

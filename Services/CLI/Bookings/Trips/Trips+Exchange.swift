@@ -5,7 +5,7 @@ import CarameloContract
 import FoundationEssentials
 
 extension Trips {
-    /// `bookings trip exchange`
+    /// The subcommand `bookings trip exchange`.
     struct ExchangeTrip: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "exchange",
@@ -72,7 +72,8 @@ extension Trips {
 
         private func prices(of bookings: [BookingSummary], on target: Flight?, keepsFare: Bool) async throws -> [Int] {
             var queries = bookings.map { $0.quote(on: target, hasPet: pet) }
-            // The pet fee is the destination's, and the flight may no longer be on sale.
+            // If the fare is kept, only the destination's pet fee is needed. The quote omits the flight, which may no
+            // longer be on sale.
             for index in queries.indices where keepsFare { queries[index].flightID = nil }
             guard let quotes = try await queries.quotes(by: { try await broker.fetch($0) }) else {
                 throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
@@ -97,8 +98,8 @@ extension Trips {
             throw TripProblem(reply: .refused(.priceChanged, message))
         }
 
-        /// Each run uses new request ids, because a rejected id can't be used again. A repeated run is safe
-        /// nevertheless: a booking can be replaced only once.
+        /// Builds the command with new request ids, because a rejected id can't be reused. Repeating the command is
+        /// still safe, because a booking can be replaced only once.
         private static func exchange(
             of bookings: [BookingSummary], for requests: [BookingRequest], at prices: [Int]
         ) -> TripExchange {

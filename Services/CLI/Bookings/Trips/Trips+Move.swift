@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloTime
 
 extension Trips {
-    /// `bookings trip move`
+    /// The subcommand `bookings trip move`.
     struct Move: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Move a leg to another flight on the same route, at the price that was paid.",
@@ -57,7 +57,7 @@ extension Trips {
 }
 
 extension Flight {
-    /// The line that presents the target of a move or an exchange.
+    /// The line that describes this flight as the target of a move or an exchange.
     var asNewFlight: String {
         let state = status == .scheduled ? seatsFree?.counted("free seat") : rawStatus
         let departure = airports.origin.inWords(departsAt)

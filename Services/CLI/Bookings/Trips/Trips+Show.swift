@@ -6,7 +6,7 @@ import CarameloTime
 import CarameloHistory
 
 extension Trips {
-    /// `bookings trip show`
+    /// The subcommand `bookings trip show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show all bookings of a trip by flight, and the contact details.")
@@ -84,7 +84,8 @@ extension BookedTrip {
         return booking.status + reason + price
     }
 
-    /// Each address and phone number, with its bookings unless all bookings have it.
+    /// A table of the distinct addresses and phone numbers. A value that only some bookings have is followed by their
+    /// numbers.
     private var contacts: Table {
         let current = confirmed.isEmpty ? bookings : confirmed
         let fields: [(String, (BookingSummary) -> String?)] = [("E-mail", \.details.email), ("Phone", \.details.phone)]

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// `bookings trip`
+/// The subcommand `bookings trip`.
 struct Trips: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "trip", abstract: "Show, correct, move, cancel or exchange the bookings of a trip.",

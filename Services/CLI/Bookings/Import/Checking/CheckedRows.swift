@@ -1,16 +1,17 @@
 import CarameloClient
 
-/// Reads the rows of a judged list and checks them. The rows of groups come last.
+/// Reads and validates the rows of a list in batches. With `--groups`, the rows of groups are returned last, because a
+/// group is complete only at the end of the file.
 struct CheckedRows {
     private var reader: ListReader
     var rows: ImportRows
-    /// Nil without `--groups`, and once they are returned.
+    /// Nil without `--groups`, and after the groups have been returned.
     private var groups: RowGroups?
     /// For looking up destinations and flights; nil in a dry run.
     private let client: BookingClient?
     private let timeout: Duration
 
-    /// How much was read, from 0 to 1; nil where the size is not known.
+    /// The fraction of the file that has been read; nil if the file's size is unknown.
     var fractionRead: Double? { reader.fractionRead }
 
     init(_ reader: ListReader, _ rows: ImportRows, hasGroups: Bool, _ client: BookingClient?, timeout: Duration) {
@@ -21,7 +22,7 @@ struct CheckedRows {
         self.timeout = timeout
     }
 
-    /// The next items, which may be none yet; nil at the end, and when the task is cancelled.
+    /// Returns the next batch, which may be empty. Returns nil at the end of the file, or if the task is cancelled.
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
         let records = try await reader.next()
         // A cancelled read may end within a row, or within a group.

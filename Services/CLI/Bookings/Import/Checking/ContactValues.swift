@@ -31,7 +31,7 @@ extension ImportRow {
         }
     }
 
-    /// A spreadsheet has dropped the last digits of a number such as `5.73E+11`.
+    /// Rejects scientific notation such as `5.73E+11`, in which a spreadsheet has dropped the last digits.
     private static func isPhone(_ text: String) -> Bool {
         Contact.isValid(phone: text) && text.contains(where: \.isNumber) && !text.isSpreadsheetError
             && !text.contains("E+")

@@ -3,17 +3,17 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// Reads dates as people write them.
+/// The result of parsing a date in one of the formats that people write.
 enum ImportDate: Equatable {
     case day(Day)
-    /// It may be either of two days.
+    /// The order of day and month is unknown, so the text can mean either day.
     case ambiguous(Day, Day)
     case twoDigitYear
 
-    /// Which comes first in `03/04/1992`.
+    /// Whether the day or the month comes first in a date such as `03/04/1992`.
     enum Order: String, ExpressibleByArgument, CaseIterable { case dmy, mdy }
 
-    /// The problem with a number that may be a date serial: spreadsheets store dates as days since 1900.
+    /// Returns an error message if the text may be a date serial. Spreadsheets store dates as days since 1900.
     static func problem(ofSerial text: String) -> String? {
         guard let number = Double(text), (10_000..<60_000).contains(number) else { return nil }
         return "is \(text), perhaps a date: format the column as dates"
@@ -77,7 +77,7 @@ enum ImportDate: Equatable {
 }
 
 extension Day {
-    /// In seconds. Colombia's clocks are five hours behind UTC all year.
+    /// Colombia's offset from UTC in seconds. Colombia has no daylight saving time.
     static let colombianOffset = -5 * 3600
 
     init(inColombia time: Timestamp) { self.init(of: time, secondsFromGMT: Self.colombianOffset) }

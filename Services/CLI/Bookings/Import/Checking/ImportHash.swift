@@ -2,8 +2,8 @@ import CarameloContract
 
 /// The 128-bit FNV-1a hash of a sequence of fields.
 ///
-/// Rows without a `request_id` get their id from it, which deduplicates repeated imports. It must never change: a file
-/// imported again after an upgrade would get other ids and be booked twice.
+/// The id of a row without a `request_id` is derived from this hash, which deduplicates repeated imports. The hash must
+/// never change: a file that is imported again after an upgrade would get different ids and be booked twice.
 struct ImportHash: Hashable, Sendable {
     private(set) var value: UInt128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d
 
@@ -65,10 +65,10 @@ extension BookingRequest {
     /// The hash of the fields that identify a booking. The e-mail address is hashed in lower case. The phone number
     /// and the language are left out, so adding their columns to a file books nobody twice.
     ///
-    /// It does not depend on the order of columns or the kind of file.
+    /// The hash does not depend on the order of the columns or on the file format.
     /// - Parameters:
     ///   - batch: the value of `--batch`.
-    ///   - born: the date of birth, if the file has one. Hashing the age would change the id on the next birthday.
+    ///   - birthDate: the date of birth, if the file has one. Hashing the age would change the id on the next birthday.
     func importHash(batch: String, birthDate: Day? = nil) -> ImportHash {
         var hash = ImportHash()
         hash.add(batch)

@@ -4,13 +4,14 @@ import CarameloTime
 
 /// Looks up what an import needs from the services: destinations, departures and possible duplicates.
 struct ImportLookup: Sendable {
-    /// The registered names by folded name; nil if several differ only in case or accents.
+    /// The registered destinations by folded name. The value is nil if several names differ only in case or accents.
     private let destinations: [String: String?]
     private let names: Set<String>
     private var departures: [String: Day?] = [:]
-    /// False after a query has failed. No more are sent then, since each would wait for its timeout.
+    /// False after a query has failed. No further queries are sent, because each would wait for its timeout.
     private var isAvailable = false
-    /// Whether this user may query similar bookings. A publisher's user may not, since they may belong to others.
+    /// Whether this login may query similar bookings. A publisher's login may not, because the results could belong to
+    /// other publishers.
     private(set) var mayQuerySimilar = true
     let today: Day
 
@@ -81,6 +82,6 @@ struct ImportLookup: Sendable {
         return found
     }
 
-    /// The day on which a flight departs; nil when it is not known.
+    /// The day on which a flight departs; nil if the flight has not been fetched or was not found.
     func departure(_ flight: String) -> Day? { departures[flight] ?? nil }
 }

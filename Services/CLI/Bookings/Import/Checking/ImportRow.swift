@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// A row that can be sent.
+/// A validated row, with the request to send for it.
 struct ImportRow: Sendable {
     let location: RowLocation
     var request: BookingRequest
@@ -12,7 +12,7 @@ struct ImportRow: Sendable {
     var pastSale: PastSale?
     /// The name of the group that is booked all or nothing; nil without `--groups`.
     var groupID: String?
-    /// The unusable contact values, without which the row is sent.
+    /// The invalid contact values that were dropped from the request, for the report.
     var ignored: [String] = []
 
     /// The same row with a generated id.
@@ -33,10 +33,11 @@ enum ImportItem: Sendable {
     case row(ImportRow)
     /// An earlier line has the same request with the same id.
     case repeated(ImportRow, firstLine: Int)
-    /// An earlier line is equal, and neither has an id. It may be a second booking or an accidental duplicate.
+    /// An earlier line has the same values, and neither line has an id. The row may be a second booking or an
+    /// accidental duplicate.
     case duplicate(ImportRow, firstLine: Int)
-    /// Its values can't be sent.
+    /// The row's values are invalid, for the given reason.
     case problem(ImportRecord, String)
-    /// Its record's verdict keeps it from being sent.
+    /// The row was not validated, because its ``ImportRecord/disposition`` already excludes it.
     case excluded(ImportRecord)
 }

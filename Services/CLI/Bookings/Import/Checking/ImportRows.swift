@@ -7,29 +7,29 @@ import CarameloContract
 /// without booking anything twice. Finding duplicates and reused ids takes about 45 bytes per row.
 struct ImportRows {
     private struct FirstUse {
-        /// Half of the content's hash, to save memory: only rows with the same id are compared.
+        /// The content hash, truncated to save memory. That is enough, because only rows with the same id are compared.
         let contents: UInt32
         let name: UInt32
         let line: UInt32
     }
 
-    /// Empty in a dry run.
+    /// The destinations and departures that the services have reported; empty in a dry run.
     var lookup = ImportLookup()
     private let batch: String
     private let order: ImportDate.Order?
     /// Whether the rows are bookings that another system has confirmed.
     private let isHistory: Bool
-    /// Whether equal rows are separate bookings: with `--doubles`, and if `--set` supplies the passenger's name, since
-    /// rows then look alike whoever travels.
+    /// Whether equal rows are separate bookings. That is the case with `--doubles`, and if `--set` supplies the
+    /// passenger's name, because the rows of different passengers can then be equal.
     let allowsDuplicates: Bool
-    /// Whether the ids are another system's numbers, one of which may stand for a family.
+    /// Whether the ids are another system's booking numbers, which the members of a family may share.
     private let sharesIDs: Bool
     private struct EqualRows {
         let line: UInt32
         var count: UInt32
     }
-    /// The first line and the count of equal rows, by the hash in the first one's id. Sharded by ``ImportHash/shard``,
-    /// because a dictionary is copied whenever it grows.
+    /// The first line and the count of each set of equal rows, keyed by the hash in the id of the first row. The
+    /// dictionary is sharded by ``ImportHash/shard``, because a dictionary is copied whenever it grows.
     private var equalRows = [[ImportHash: EqualRows]](repeating: [:], count: ImportHash.shardCount)
 
     /// The first use of each id that the file supplies.
@@ -44,6 +44,7 @@ struct ImportRows {
         sharesIDs = list.layouts.flatMap { $0.columns(of: .requestID) }.contains { $0.heading.exactRole == nil }
     }
 
+    /// Validates a record, assigns its id, and compares it with the earlier rows.
     mutating func take(_ record: ImportRecord) -> ImportItem {
         guard record.disposition == .accepted else { return .excluded(record) }
         var values = record.values
@@ -51,7 +52,7 @@ struct ImportRows {
         let hasOwnID = !id.isEmpty && !id.isPlaceholder
         do {
             let sale = isHistory ? PastSaleReader.read(&values, order: order) : nil
-            // A row without an id gets a temporary one, to be checked by the same rules.
+            // A row without an id gets a temporary id, so that the contract's validation accepts it.
             let result = try RequestReader.read(
                 values, id: hasOwnID ? id : "-", lookup: lookup, order: order, travelDay: sale?.day)
             let problems = [sale?.problem, result.problem].compactMap(\.self)
@@ -68,7 +69,7 @@ struct ImportRows {
         }
     }
 
-    /// Gives an id to a row without one.
+    /// Generates the id of a row that has none, and detects duplicates of earlier rows.
     private mutating func assignID(to row: ImportRow, birthDate: Day?) -> ImportItem {
         var hash = row.request.importHash(batch: batch, birthDate: birthDate)
         row.pastSale?.add(to: &hash)
@@ -83,12 +84,12 @@ struct ImportRows {
         return .duplicate(identified, firstLine: Int(earlier.line))
     }
 
-    /// Whether an id is that of an earlier row.
+    /// Whether this import has generated the id for an earlier row. Of several equal rows, only the first counts.
     func hasGenerated(id requestID: String) -> Bool {
         ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil } ?? false
     }
 
-    /// Compares a row with the first one that has its id.
+    /// Compares a row with the first row that has the same id.
     private mutating func checkID(_ row: ImportRow, _ record: ImportRecord) -> ImportItem {
         let id = row.request.requestID
         var hash = ImportHash()
@@ -106,7 +107,8 @@ struct ImportRows {
         guard first.name != use.name, row.hasOwnID else {
             return .problem(record, "request_id \(id) belongs to another request in line \(first.line)")
         }
-        // Another passenger under the same number. An id has at most 64 characters.
+        // A second passenger shares the booking number, so a hash of the name is appended. An id has at most 64
+        // characters.
         return checkID(row.renamed("\(id.prefix(55))-\(name.digits.suffix(8))"), record)
     }
 }

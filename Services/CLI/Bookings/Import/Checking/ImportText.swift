@@ -35,7 +35,8 @@ extension String {
         return last != 0x20
     }
 
-    /// The text for error messages: quoted, with the code points of all blanks except ordinary spaces.
+    /// The text for error messages: quoted and truncated, with invisible characters and unusual spaces shown as code
+    /// points.
     var shown: String {
         var result = ""
         for scalar in unicodeScalars {
@@ -62,21 +63,21 @@ extension Unicode.Scalar {
 }
 
 extension String {
-    /// See `Text.folded(_:)`.
+    /// The text in a form for comparisons that ignore case, accents and punctuation. See `Text.folded(_:)`.
     var folded: String { Text.folded(self) }
 }
 
 extension Int {
-    /// `1 row`, `1,200 rows`
+    /// The number followed by a noun, such as `1 row` or `1,200 rows`.
     func counted(_ noun: String) -> String { "\(NumberFormat.count(self)) \(noun)\(self == 1 ? "" : "s")" }
 }
 
 extension [String] {
-    /// The first texts, quoted, for a message.
+    /// The first 20 strings, quoted and separated by commas, for a message.
     var listed: String { prefix(20).map(\.shown).joined(separator: ", ") + (count > 20 ? ", …" : "") }
 }
 
 extension Array where Element: Equatable {
-    /// Without the elements that are equal to an earlier one. For short lists.
+    /// The elements without duplicates, in their original order. This takes quadratic time, so use it for short lists.
     var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }

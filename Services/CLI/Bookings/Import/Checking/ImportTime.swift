@@ -1,7 +1,7 @@
 import CarameloContract
 
-/// Reads times as people, spreadsheets and databases write them. The default zone is Colombia's, and the default time
-/// of day is noon.
+/// The result of parsing a time as people, spreadsheets and databases write it. The default zone is Colombia's, and the
+/// default time of day is noon.
 enum ImportTime: Equatable {
     case time(Timestamp)
     /// The date is ambiguous, or its year has two digits.
@@ -14,7 +14,7 @@ enum ImportTime: Equatable {
             self = .time(time)
             return
         }
-        // `2025-12-01 03:30:00 +0000`
+        // The offset may be a separate word, as in `2025-12-01 03:30:00 +0000`.
         if case (var local, let seconds)? = Self.offset(text) {
             // Go writes the zone twice: `+0000 UTC`, `-0500 -05`.
             if let repeated = Self.offset(local), repeated.seconds == seconds { local = repeated.local }
@@ -62,7 +62,7 @@ enum ImportTime: Equatable {
         guard (2...3).contains(parts.count), var hour = parts[0], let minute = parts[1],
             let second = parts.count == 3 ? parts[2] : 0, hour < 24, minute < 60, second < 60
         else { return nil }
-        // Nothing else may follow.
+        // Only `am` or `pm` may follow the digits.
         let rest = clock.dropFirst(digits.count)
         guard rest.allSatisfy({ $0.isLetter || $0 == "." || $0.isWhitespace }) else { return nil }
         switch rest.filter(\.isLetter) {

@@ -8,14 +8,14 @@ struct PastSale: Sendable, Equatable {
     let confirmedAt: Timestamp
     let price: Price
 
-    /// Adds it to the hash of a row, so that two purchases of one passenger get different ids.
+    /// Adds the sale to the hash of a row, so that two purchases of one passenger get different ids.
     func add(to hash: inout ImportHash) {
         for number in [Int(confirmedAt.milliseconds), price.baseFare, price.discount, price.tax, price.petTax] {
             hash.add(number)
         }
     }
 
-    /// Writes it into the columns of a row.
+    /// Writes the time and the amounts into the fields of a row, for the report file.
     func write(to values: inout ImportValues) {
         values[.confirmedAt] = .text(confirmedAt.description)
         let amounts: [(ImportField, Int)] = [
@@ -33,18 +33,18 @@ extension ImportRow {
     }
 }
 
-/// Reads when a booking was confirmed, and its amounts.
+/// Parses and validates the confirmation time and the amounts of a row of `--history`.
 struct PastSaleReader {
-    /// Nil when there is a problem.
+    /// Nil if the row has a ``problem``.
     private(set) var sale: PastSale?
-    /// The day on which the passenger's age is taken; nil if it is not known.
+    /// The day of the sale, for which the passenger's age is calculated; nil if it is unknown.
     private(set) var day: Day?
     private var problems: [String] = []
 
     var problem: String? { problems.isEmpty ? nil : problems.joined(separator: "; ") }
 
-    /// - Parameter values: where the file has no such columns, a pet tax sets `has_pet` and a discount sets
-    ///   `has_promotion`.
+    /// - Parameter values: the row's values. If `has_pet` is missing, a pet tax sets it. If `has_promotion` is missing,
+    ///   a discount sets it.
     static func read(_ values: inout ImportValues, order: ImportDate.Order?) -> PastSaleReader {
         var reader = PastSaleReader()
         let time = reader.time(values, order: order)
@@ -109,7 +109,7 @@ struct PastSaleReader {
         return price
     }
 
-    /// An amount in hundredths; nil where there is none.
+    /// Returns the field's amount in hundredths; nil if the field is empty or invalid.
     private mutating func amount(_ field: ImportField, _ values: ImportValues) -> Int? {
         let text = values.text(field).cleaned
         if text.isEmpty || text.isPlaceholder { return nil }

@@ -4,9 +4,9 @@ import CarameloContract
 /// validates them against the contract.
 struct RequestReader {
     enum Result {
-        /// The request, and the date of birth where the row has one instead of an age.
+        /// The request, and the date of birth if the row has a date instead of an age.
         case request(BookingRequest, birthDate: Day?)
-        /// What is wrong with the row.
+        /// The row's problems, joined into one message.
         case problems(String)
 
         var problem: String? { if case .problems(let problem) = self { problem } else { nil } }
@@ -20,9 +20,9 @@ struct RequestReader {
     private var birthDate: Day?
 
     /// - Parameters:
-    ///   - id: the request_id where the row has none.
-    ///   - travelDay: the day on which the age is taken from a date of birth. By default the flight's day, or else
-    ///     today.
+    ///   - id: the `request_id` to use if the row has none.
+    ///   - travelDay: the day for which the age is calculated from a date of birth. The default is the day of the
+    ///     flight, or today if that day is unknown.
     static func read(
         _ values: ImportValues, id: String, lookup: ImportLookup, order: ImportDate.Order?,
         travelDay: Day? = nil
@@ -80,7 +80,8 @@ struct RequestReader {
 
     private mutating func problem(_ field: ImportField, _ text: String) { problems.append((field, text)) }
 
-    /// The contract asks only for an `@`. A cell may hold more than the address, and then no mail arrives.
+    /// Validates the address more strictly than the contract, which requires only an `@`. A cell may contain other text
+    /// besides the address, and mail would then be undeliverable.
     private mutating func addAddress(_ text: String) {
         let address = text.bareAddress.cleaned
         members[ImportField.email.name] = .text(address)
@@ -100,7 +101,7 @@ struct RequestReader {
         case .day(let day):
             let travel = travelDay ?? lookup.departure(values.text(.flightID).cleaned) ?? lookup.today
             let age = day.age(on: travel)
-            // An age in a cell that is formatted as a date becomes a day of 1900.
+            // The range check also catches an age in a date-formatted cell, which a spreadsheet shows as a day in 1900.
             guard (0...115).contains(age) else {
                 return problem(field, "can't be derived from \(text.shown): the passenger would be \(age)")
             }

@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// Gathers the rows of each group, wherever they stand in their sheet. A group is sent whole or not at all.
+/// Collects the rows of each group for `--groups`. They need not be adjacent in their sheet. If one row of a group has
+/// a problem, no row of that group is sent.
 struct RowGroups {
     private struct Key: Hashable {
         let sheet: String?
@@ -13,12 +14,13 @@ struct RowGroups {
     private var members: [Key: [Member]] = [:]
     /// The group of the last readable row.
     private var lastGroup: Key?
-    /// Rows whose cells can't be told apart, the group that they seem to name, and the groups around them.
+    /// The rows that could not be split into cells. Such a row blocks the group that it seems to name or, if there is
+    /// no such group, the groups of the rows directly above and below it.
     private var unreadable: [(location: RowLocation, named: Key?, around: [Key])] = []
-    /// How many of ``unreadable`` know the row below them.
+    /// The number of entries of ``unreadable`` whose `around` already includes the group of the following row.
     private var unreadableWithNextGroup = 0
 
-    /// - Returns: the item if it belongs to no group; nil if ``finish()`` returns it.
+    /// - Returns: the item if it is not part of a group; nil if it is kept until ``finish()``.
     mutating func add(_ record: ImportRecord, _ item: ImportItem) -> ImportItem? {
         let name = record.values.text(.groupID).cleaned
         let key = name.isEmpty ? nil : Key(sheet: record.location.sheet, name: name.lowercased())
@@ -39,7 +41,7 @@ struct RowGroups {
         return nil
     }
 
-    /// The items of all groups, one group after the other.
+    /// Returns the items of all groups, group by group.
     func finish() -> [ImportItem] {
         var unreadableMembers: [Key: RowLocation] = [:]
         for row in unreadable {
@@ -68,6 +70,7 @@ struct RowGroups {
         }
     }
 
+    /// Returns the reason why the group can't be booked; nil if it can.
     private static func groupProblem(in members: [Member]) -> String? {
         for (record, item) in members {
             switch item {

@@ -3,13 +3,14 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// `bookings comment --file`. A later comment replaces an earlier one, so sending a file again is safe.
+/// Implements `bookings comment --file`. A comment replaces any earlier comment on the same booking, so it is safe to
+/// send a file again.
 struct CommentFile {
     let path: String
     let rules: ListRules
     let broker: Broker
 
-    /// A row, and why its comment was refused.
+    /// A sent row and its result: nil if the comment was stored, the reason if it was refused, or a client error.
     private typealias Sent = (row: CommentRow, problem: Result<String?, ClientError>)
 
     /// The maximum number of comments in flight.
@@ -59,7 +60,7 @@ struct CommentFile {
         _ reader: ListReader, of list: InferredList, by client: BookingClient?, _ results: inout CommentResults
     ) async throws(ImportFailure) {
         var reader = reader
-        // With dates, the latest comment on each booking is known only at the end.
+        // If the comments have dates, the latest comment on each booking is known only at the end of the file.
         let hasDates = list.layouts.contains { $0.has(.writtenAt) }
         var dated: [CommentRow] = []
         while let records = try await reader.next() {
@@ -85,7 +86,8 @@ struct CommentFile {
         return rows
     }
 
-    /// The latest comment on each booking. Of equal dates the last line counts, and one without a date is the oldest.
+    /// Keeps only the latest comment on each booking. If dates are equal, the last line wins. A comment without a date
+    /// counts as the oldest.
     private func latest(of rows: [CommentRow], _ results: inout CommentResults) -> [CommentRow] {
         var latest: [String: CommentRow] = [:]
         for row in rows {
@@ -123,7 +125,7 @@ struct CommentFile {
         }
     }
 
-    /// Sends the comments on one booking one after the other, so that the last line stays.
+    /// Sends the comments on one booking sequentially, so that the comment in the last line is stored last.
     private func send(inOrder rows: [CommentRow], by client: BookingClient) async -> [Sent] {
         var sent: [Sent] = []
         for row in rows {
@@ -134,7 +136,7 @@ struct CommentFile {
         return sent
     }
 
-    /// - Returns: why the comment was refused; nil if it is stored.
+    /// - Returns: the reason if the comment was refused; nil if it was stored.
     private func send(_ comment: BookingComment, by client: BookingClient) async -> Result<String?, ClientError> {
         do throws(ClientError) {
             let replyBody = try await broker.send(

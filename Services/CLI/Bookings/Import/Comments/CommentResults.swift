@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// Counts and reports what became of the rows of `bookings comment --file`.
+/// Counts and reports the result of each row of `bookings comment --file`.
 struct CommentResults {
     enum Outcome: String, CaseIterable {
         case kept, refused, problem, valid
@@ -29,7 +29,7 @@ struct CommentResults {
     private var counts: [Outcome: Int] = [:]
     var file: ImportReportFile?
 
-    /// All rows so far.
+    /// The number of rows so far, including the rows that are left out.
     var rows: Int { counts.values.reduce(skippedContent.leftOutRows, +) }
     var failed: Int { self[.refused] + self[.problem] }
 
@@ -49,7 +49,7 @@ struct CommentResults {
             record.disposition.reportEntry?.advice ?? (isFailed ? ImportAdvice.correct : ""))
     }
 
-    /// Adds a record whose verdict keeps it from being sent.
+    /// Reports a record that its disposition excludes from sending.
     mutating func exclude(_ record: ImportRecord) {
         guard let entry = record.disposition.reportEntry else { return }
         if entry.outcome == Outcome.problem.rawValue { return add(record, .problem, entry.reason) }

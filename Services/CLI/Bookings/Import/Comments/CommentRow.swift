@@ -4,11 +4,12 @@ import CarameloContract
 struct CommentRow: Sendable {
     let record: ImportRecord
     let comment: BookingComment
-    /// Orders the comments on one booking. It is not sent: the contract has no such field.
+    /// The date that decides which comment on a booking is the latest. It is not sent, because the contract has no such
+    /// field.
     let writtenAt: Timestamp?
 
-    /// Checks a record's values by the contract.
-    /// - Throws: with what is wrong with them.
+    /// Validates a record against the contract.
+    /// - Throws: a failure whose message lists the record's problems.
     init(_ record: ImportRecord, order: ImportDate.Order?) throws(ImportFailure) {
         self.record = record
         let values = record.values
@@ -18,7 +19,7 @@ struct CommentRow: Sendable {
             if text.isSpreadsheetError { throw ImportFailure("\(field.name) is the spreadsheet error \(text)") }
             members[field.name] = .text(text)
         }
-        // That of `--set` is a text.
+        // A rating from `--set` is a string, and must be converted to a number.
         members[ImportField.rating.name] = Int(values.text(.rating)).map(FieldValue.number) ?? values[.rating]
         do {
             comment = try BookingComment.read(JSON.encode(members))

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloContract
 import CarameloLanguages
 
-/// What an amount of 1 stands for.
+/// The unit in which a file states its amounts.
 enum AmountScale: String, CaseIterable, Sendable {
     case hundredths, units, thousands, millions
     /// The same as ``units``, but only in an installation whose currency is a peso.
@@ -13,10 +13,10 @@ enum AmountScale: String, CaseIterable, Sendable {
 
     var isWhole: Bool { factor == 100 }
 
-    /// The scale in a sentence.
+    /// The name of the unit, for messages.
     var name: String { isWhole ? Installation.currency.name : rawValue }
 
-    /// In hundredths.
+    /// The value of one unit in hundredths of the currency.
     var factor: Int {
         switch self {
         case .hundredths: 1

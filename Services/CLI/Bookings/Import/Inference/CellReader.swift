@@ -6,7 +6,8 @@ import CarameloWorkbook
 
 /// Reads the value of a field from its cells, with their formats and the units in their headings.
 ///
-/// The result needs no heading any more: amounts are in whole units, and times of another zone name it.
+/// The result is normalized, so that later steps don't need the heading: amounts are in whole currency units, and times
+/// that are not in the default zone include their offset.
 struct CellReader {
     private let layout: Layout
     /// The zones that headings name, by column.
@@ -21,8 +22,9 @@ struct CellReader {
         self.zones = zones
     }
 
-    /// First names and surnames are joined. For other fields, the first column with a value wins.
-    /// - Parameter problems: gets what is wrong with a cell, where the value does not show it.
+    /// Reads a field from its columns. The parts of a name are joined; for other fields, the first non-empty column is
+    /// used.
+    /// - Parameter problems: receives the problems that validating the returned value would not find.
     func value(of field: ImportField, in row: TableRow, _ columns: [Layout.Column], problems: inout [String])
         -> FieldValue?
     {
@@ -45,7 +47,7 @@ struct CellReader {
         case (_, .decimal): return Double(text).flatMap(Int.init(exactly:)).map(FieldValue.number) ?? .other
         case (.passengerName, _) where texts.count > 1:
             return .text(texts.filter { !$0.isEmpty }.joined(separator: " "))
-        // A comment from JSON keeps its lines.
+        // A comment from JSON keeps its line breaks.
         case (.text, _) where layout.table.header.isJSON: return .text(row.cells[column.index].repaired)
         default: return .text(field.kind == .time ? time(text, of: field, column, &problems) : text)
         }
@@ -100,7 +102,7 @@ struct CellReader {
             }
             scale = .hundredths
         }
-        // The rows of a long pipe may come after the questions.
+        // Normally a question covers this case, but a row of a long pipe may arrive after the questions were asked.
         if scale == nil, layout.table.header.isJSON, row.hasIntegerText(at: column.index) {
             return refuse("is a quoted number: add --amounts \(AmountScale.whole) or --amounts hundredths")
         }
@@ -120,7 +122,7 @@ struct CellReader {
         }
     }
 
-    /// A number in JSON has neither marks nor groups.
+    /// Converts a JSON number, which has no currency symbol and no thousands separators, to hundredths.
     private static func amount(ofJSON number: String, in scale: AmountScale) throws(Currency.AmountProblem) -> Int {
         guard let value = Double(number), let amount = Int(exactly: (value * Double(scale.factor)).rounded()) else {
             throw .malformed
@@ -131,7 +133,7 @@ struct CellReader {
     /// Converts a rating to five stars, if the user has named its scale.
     private func rating(_ text: String, _ problems: inout [String]) -> FieldValue {
         let maxRating = rules.maxRating ?? 5
-        // `4/5`
+        // The rating may be a fraction, such as `4/5`.
         let parts = text.split(separator: "/").map { String($0).cleaned.count(of: .age) }
         let isFractionOfMax = parts.count == 2 && parts[1] == Double(maxRating)
         guard parts.count == 1 || isFractionOfMax, let number = parts[0] else { return .text(text) }
@@ -144,9 +146,9 @@ struct CellReader {
 }
 
 extension Layout {
-    /// What the titles above the table say about its amounts, as `Cifras en miles` does.
+    /// The unit of the amounts according to the titles above the table, such as `Cifras en miles`.
     var titleUnit: ColumnUnit { ColumnUnit(title: table.header.titles.map(\.text).joined(separator: " ")) }
 
-    /// The scale of a column's amounts; nil if nobody has named one.
+    /// The scale of a column's amounts; nil if neither `--amounts` nor the heading states a scale.
     func scale(of column: Column) -> AmountScale? { isReport ? .units : rules.scale ?? column.heading.unit.scale }
 }

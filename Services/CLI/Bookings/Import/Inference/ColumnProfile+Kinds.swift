@@ -1,8 +1,8 @@
 import CarameloCommandLine
 
-/// What kind of thing the values of a column are.
+/// Classifies a column by its values.
 extension ColumnProfile {
-    /// Regions whose names look like a status.
+    /// Regions whose names could be mistaken for a status.
     private static let oddRegions: Set<String> = [
         "colorado", "nevada", "florida", "wyoming", "vichada", "merida", "granada", "bajacalifornia",
         "bajacaliforniasur",
@@ -10,7 +10,7 @@ extension ColumnProfile {
 
     private static let statusCodes: Set<String> = ["HK", "HL", "HX", "KK", "RQ", "UC", "UN", "WL", "XX", "NO", "SI"]
 
-    /// Whether the values can be those of a role.
+    /// Whether the column's values are plausible for a role.
     func fits(_ role: ColumnRole) -> Bool {
         switch role {
         case .field(.passengerName, _), .field(.destination, _), .field(.text, _):
@@ -28,14 +28,14 @@ extension ColumnProfile {
         }
     }
 
-    /// Whether some value is neither no nor 0.
+    /// Whether any value is something other than "no" or zero.
     var hasAffirmativeValue: Bool { values.contains { !$0.isNoOrZero } }
 
-    /// Whether a column called `Estado` or `State` has regions.
-    /// - Parameter isInAddress: whether a column beside it has a part of an address.
+    /// Whether a column called `Estado` or `State` contains regions instead of statuses.
+    /// - Parameter isInAddress: whether the column seems to be part of an address.
     func hasRegions(isInAddress: Bool) -> Bool {
         let others = values.filter { !Self.oddRegions.contains($0.folded) }
-        // `TX` and `OK`, but not an airline's `HK` and `XX`.
+        // Accept state codes such as `TX` and `OK`, but not airline status codes such as `HK` and `XX`.
         let isCodes = !others.isEmpty && others.allSatisfy { $0.count == 2 && $0.allSatisfy(\.isUppercase) }
         if isCodes {
             if isInAddress { return true }
@@ -54,7 +54,7 @@ extension ColumnProfile {
         return participles * 4 <= others.count
     }
 
-    /// Some values, for a message.
+    /// The first values, quoted, as examples for a message.
     func examples(_ count: Int = 3) -> String {
         let shown = values.prefix(count).map { $0.cut(to: 30).shown }.joined(separator: ", ")
         return shown + (values.count > count ? ", …" : "")
@@ -70,7 +70,8 @@ extension String {
         ["seis", "six"],
     ]
 
-    /// The small number that a cell has: `3`, `3.00`, and of passengers also `2 adultos`, `x2` and `dos`.
+    /// Parses a number below 1,000, such as `3` or `3.00`. A number of passengers may also be written as `2 adultos`,
+    /// `x2` or `dos`.
     func count(of counted: Counted) -> Double? {
         if let number = Double(replacing(",", with: ".")) { return abs(number) < 1_000 ? number : nil }
         guard counted == .passengers else { return nil }
@@ -78,13 +79,13 @@ extension String {
         if let index = Self.numberWords.firstIndex(where: { $0.contains(words.first ?? "") }) {
             return Double(index + 1)
         }
-        // `1 adulto + 1 niño`
+        // Several numbers are added, as in `1 adulto + 1 niño`.
         let numbers = parts.compactMap { $0.count <= 3 ? Int($0) : nil }
         let beginsWithNumber = parts.first.flatMap { Int($0) } != nil
         return beginsWithNumber && !numbers.isEmpty ? Double(numbers.reduce(0, +)) : nil
     }
 
-    /// The value of a cell that says yes or no.
+    /// The text as a Boolean; nil if it is not a word for yes or no.
     var flag: Bool? {
         switch lowercased() {
         case "true", "t", "1", "1.0", "yes", "y", "sí", "si", "s", "verdadero", "x": true
@@ -93,18 +94,18 @@ extension String {
         }
     }
 
-    /// Whether it says no, none or 0.
+    /// Whether the text means "no", "none" or zero.
     var isNoOrZero: Bool {
         if flag == false || ["ninguno", "ninguna", "none", "noaplica"].contains(folded) { return true }
         return contains("0") && allSatisfy { "0., %".contains($0) || $0.isCurrencySymbol }
     }
 
-    /// Whether it is a number, with or without a currency.
+    /// Whether the text looks like a number, with or without a currency.
     fileprivate var isAmount: Bool {
         contains(where: \.isNumber) && count(where: \.isLetter) <= 3 && ImportDate(self) == nil
     }
 
-    /// Whether it has the form in which flights are usually named: a number and a day, as in `CM1-2027-01-15`.
+    /// Whether the text has the usual form of a flight id: a flight number and a date, as in `CM1-2027-01-15`.
     var looksLikeFlight: Bool {
         let code = prefix { $0.isUppercase || $0.isNumber }
         guard (3...7).contains(code.count), code.prefix(2).contains(where: \.isLetter), code.last?.isNumber == true

@@ -1,27 +1,27 @@
 import CarameloContract
 
-/// What a column is used for.
+/// The purpose of a column: it supplies a field of the request, or determines whether a row is imported.
 enum ColumnRole: Hashable, Sendable {
-    /// The rank orders several columns of one field: first names come before surnames, and a date of birth wins over
-    /// an age. A full name has rank 0 and needs no other column.
+    /// The column supplies a field. The rank orders several columns of one field: first names come before surnames, and
+    /// a date of birth takes precedence over an age. A full name has rank 0 and needs no other column.
     case field(ImportField, rank: Int = 0)
-    /// Its words say whether a row is a booking.
+    /// The column has a status, such as `paid` or `refunded`, that determines whether the row is imported.
     case status
-    /// Any value but no says that a row is no booking.
+    /// Any value other than "no" marks the row as cancelled.
     case cancelled
-    /// How many passengers a row stands for.
+    /// The column has the number of passengers that a row represents.
     case quantity
     case currency
-    /// The user has said that it decides nothing.
+    /// The user has chosen to ignore the column.
     case ignored
 
-    /// The roles that `--columns` names besides the fields.
+    /// The roles that supply no field, but can exclude a row or make it invalid.
     static let filters: [ColumnRole] = [.status, .cancelled, .quantity, .currency]
 
     var field: ImportField? { if case .field(let field, _) = self { field } else { nil } }
     var rank: Int { if case .field(_, let rank) = self { rank } else { 0 } }
 
-    /// Its name in `--columns`.
+    /// The role's name in `--columns`.
     var name: String {
         switch self {
         case .field(let field, _): field.name
@@ -33,7 +33,7 @@ enum ColumnRole: Hashable, Sendable {
         }
     }
 
-    /// What it means to give a column this role.
+    /// The description of the role in a list of choices.
     var meaning: String {
         switch self {
         case .field(.passengerName, _): "it is the passenger's name, or a part of it"

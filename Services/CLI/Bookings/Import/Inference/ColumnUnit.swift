@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 
-/// What a heading, a title or a cell's format says about values: their currency, scale or zone.
+/// The unit that a heading, a title or a number format states, such as a currency, a scale or a time zone.
 struct ColumnUnit: Sendable, Equatable {
     /// A currency other than the installation's, as it is written.
     var foreignCurrency: String?
@@ -12,7 +12,7 @@ struct ColumnUnit: Sendable, Equatable {
     /// The zone of times, such as `UTC-5`.
     var zone: String?
     var order: ImportDate.Order?
-    /// The best rating, as in `(1-10)`.
+    /// The highest number in the text, which is the top of the scale in a heading such as `Rating (1-10)`.
     var maxRating: Int?
 
     private static let scales: [String: AmountScale] = [
@@ -23,7 +23,7 @@ struct ColumnUnit: Sendable, Equatable {
     private static let percent: Set<String> = ["pct", "percent", "percentage", "porcentaje", "porc", "rate"]
     private static let months: Set<String> = ["meses", "months"]
     private static let colombia: Set<String> = ["cot", "colombia", "bogota", "america"]
-    /// The parts of a pattern such as `dd/mm/aaaa hh:mm`, and remarks on a form's field.
+    /// The parts of a date pattern such as `dd/mm/aaaa hh:mm`, and notes on form fields such as `optional`.
     private static let hints: Set<String> = [
         "d", "dd", "m", "mm", "aa", "aaaa", "yy", "yyyy", "hh", "ss", "iso", "8601", "opcional", "optional",
         "obligatorio", "required",
@@ -50,21 +50,23 @@ struct ColumnUnit: Sendable, Equatable {
         maxRating = words.compactMap { Int($0) }.max()
     }
 
-    /// What a title says about amounts. A number in a title is no scale.
+    /// Reads the unit of amounts from a title. Words with digits are ignored, because a number in a title is not a
+    /// scale.
     init(title: String) {
         self.init(
             Self.withoutBrackets(title).split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(
                 separator: " "))
     }
 
-    /// Whether a folded word is a unit, and so says nothing about the subject of its column.
+    /// Whether a folded word names a unit, and therefore does not describe the content of its column. The numbers 1 and
+    /// 2 are not units, because they occur in headings such as `Apellido 2`.
     static func isUnit(_ word: String) -> Bool {
         isCurrency(word) || scales[word] != nil
             || [percent, months, colombia, hints, ["utc", "gmt"]].contains { $0.contains(word) }
             || Int(word).map { $0 != 1 && $0 != 2 } == true
     }
 
-    /// Whether a folded word is a common code or the name of some currency, or a mark of the installation's.
+    /// Whether a folded word is a common currency code or name, or denotes the installation's currency.
     static func isCurrency(_ word: String) -> Bool {
         [word, word.singular].contains { Currency.isName($0) || Installation.currency.isNamed(by: $0) }
     }

@@ -1,19 +1,20 @@
 import CarameloContract
 
-/// How well a row can be the headings of a list. The greater fit is the better one.
+/// Scores a row as a candidate for the header row. A greater value is a better candidate.
 struct HeaderFit: Comparable {
-    /// Whether it names all required fields.
+    /// Whether the row names all required fields.
     let isComplete: Bool
-    /// The number of fields it names.
+    /// The number of fields that the row names.
     let fields: Int
-    /// Whether it has the columns of a timetable under their exported names. Other words also occur in titles and in
-    /// unrelated tables.
+    /// Whether the row has the exact headings of an exported timetable. Those are stronger evidence than other
+    /// headings, which also occur in titles and unrelated tables.
     private(set) var hasExportedNames = false
-    /// The number of its cells that have a letter.
+    /// The number of cells that contain a letter.
     private let width: Int
 
     init(_ cells: [String], _ rules: ListRules) {
-        // A sentence is no heading. `#3` in `--columns` fits any row, and so tells nothing here.
+        // Very long cells are not headings. The column index is -1, so that a mapping by position, such as `#3` in
+        // `--columns`, does not match every row.
         let headings = cells.filter { $0.utf8.count <= 200 }.map { Heading($0.repaired.cleaned, at: -1) }
         width = headings.count { $0.text.contains(where: \.isLetter) }
         if rules.purpose == .timetable {
@@ -30,10 +31,10 @@ struct HeaderFit: Comparable {
         isComplete = fields > 0 && rules.missing(besides: found).isEmpty
     }
 
-    /// Whether it names enough fields to be the headings of a list like this one.
+    /// Whether the row names enough fields to be the header of the kind of list that is being read.
     var isPlausible: Bool { isComplete || fields >= 3 }
 
-    /// A single cell is probably a title, even if it names a field.
+    /// The sort key. A row with a single cell ranks lowest, because it is probably a title, even if it names a field.
     private var rank: (Int, Int, Int) { (isComplete ? 2 : width > 1 ? 1 : 0, fields, width) }
 
     static func < (left: HeaderFit, right: HeaderFit) -> Bool { left.rank < right.rank }

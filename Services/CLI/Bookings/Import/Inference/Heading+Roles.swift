@@ -1,8 +1,9 @@
 extension Heading {
-    /// The role that its words give it, if they leave no other reading. The values have yet to bear it out.
+    /// The role that the heading's words imply; nil if they match no role. ``Layout`` uses this role only if the
+    /// column's values fit it.
     var statedRole: ColumnRole? {
         if !remarks.isDisjoint(with: [.other, .companion]) { return nil }
-        // The values tell an address from a consent to mails.
+        // The column may hold addresses or a consent to receive mail. The later check of the values tells them apart.
         if has(.email), !has(.other, .companion) { return .field(.email) }
         if let rank = nameRank { return .field(.passengerName, rank: rank) }
         let person: Set<Term> = [.passenger, .customer]
@@ -30,11 +31,12 @@ extension Heading {
         return patterns.first { isAbout($0.core, besides: $0.besides) }?.role
     }
 
-    /// The rank of the part of a name that it stands for.
+    /// The rank of the name part that the heading denotes: 0 for a full name, 1 and 2 for given names, and 3 and 4 for
+    /// surnames.
     private var nameRank: Int? {
         let parts: Set<Term> = [.first, .second, .last, .full, .and]
         if isAbout([.passenger, .customer]) { return 0 }
-        // `First` and `Last` alone.
+        // The heading may be just `First` or `Last`.
         if terms == [.first] || terms == [.last], start != "1", start != "family" { return has(.first) ? 1 : 3 }
         guard isAbout([.name, .surname], besides: parts.union([.passenger, .customer])) else { return nil }
         let hasNameAndSurname = has(.name) && has(.surname)
@@ -45,12 +47,13 @@ extension Heading {
         return 1
     }
 
-    /// The role of a heading that the releases have known. It goes before others, so that files keep their ids.
+    /// The role of a heading in the fixed list of known headings. It takes precedence over ``statedRole``, so that a
+    /// file keeps its generated ids across releases.
     var exactRole: ColumnRole? {
         remarks.isDisjoint(with: [.other, .companion]) ? Self.exactRoles[start] : nil
     }
 
-    /// Folded: `Con mascota` is `conmascota`. This list is closed; new words belong into ``Term``.
+    /// The known headings, folded: `Con mascota` is `conmascota`. Do not extend this list; add new words to ``Term``.
     private static let exactHeadings: [(field: ImportField, rank: Int, names: String)] = [
         (.passengerName, 0, "passenger fullname nombrecompleto pasajero nombrepasajero"),
         (.passengerName, 0, "nombredelpasajero nombreyapellido nombreyapellidos nombresyapellidos apellidosynombres"),

@@ -1,16 +1,16 @@
-/// The heading of a column, read whole: its words, and what it says about its values.
+/// A column heading, parsed into its terms and the unit of its values.
 struct Heading: Sendable {
     let text: String
-    /// The index of its column.
+    /// The index of the column.
     let column: Int
-    /// The terms of its words outside brackets, without fillers and units.
+    /// The terms outside brackets, without filler words and units.
     let terms: Set<Term>
-    /// The terms of the words in brackets that are no unit.
+    /// The terms inside brackets, without filler words and units.
     let remarks: Set<Term>
     let unit: ColumnUnit
-    /// Whether it is about somebody or something else than the passenger, in its words or its brackets.
+    /// Whether the heading refers to someone or something other than the passenger, such as an agent or a buyer.
     var isAboutOthers: Bool { !terms.union(remarks).isDisjoint(with: [.other, .buyer]) }
-    /// Whether it has an unknown word in the plural.
+    /// Whether the heading has an unknown word in the plural.
     let hasPlural: Bool
     /// The text before the first bracket, folded.
     let start: String
@@ -40,10 +40,10 @@ struct Heading: Sendable {
         return Set(words.flatMap(Term.terms)).subtracting([.filler])
     }
 
-    /// Whether it has one of these terms.
+    /// Whether the heading has any of the given terms.
     func has(_ candidates: Term...) -> Bool { candidates.contains(where: terms.contains) }
 
-    /// Whether it has one of the `core` terms, and otherwise only those of `besides`.
+    /// Whether the heading has at least one `core` term, and no terms outside `core` and `besides`.
     func isAbout(_ core: Set<Term>, besides: Set<Term> = []) -> Bool {
         !terms.isDisjoint(with: core) && terms.isSubset(of: core.union(besides))
     }

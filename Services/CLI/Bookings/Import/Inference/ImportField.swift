@@ -1,4 +1,4 @@
-/// The fields of a `booking.request` or a `booking.record`, as a file has them.
+/// A field that an imported file can supply for a request, a past sale or a comment.
 enum ImportField: Int, CaseIterable, Sendable {
     case passengerName, passengerAge, email, destination
     case requestID, hasPet, hasPromotion, flightID, expiresAt
@@ -13,14 +13,14 @@ enum ImportField: Int, CaseIterable, Sendable {
     ]
     /// Optional fields of a request that affect neither a row's id nor whether the row is booked.
     static let ofContact: [ImportField] = [.phone, .language]
-    /// With `--groups`.
+    /// The fields that are read with `--groups`.
     static let ofGroups = ofRequests + [.groupID]
-    /// With `--history`.
+    /// The fields that are read with `--history`.
     static let ofRecords: [ImportField] = [
         .confirmedAt, .passengerName, .passengerAge, .email, .destination, .requestID, .hasPet, .hasPromotion,
         .totalPrice, .baseFare, .discount, .tax, .petTax,
     ]
-    /// Of `bookings comment --file`.
+    /// The fields that `bookings comment --file` reads.
     static let ofComments: [ImportField] = [.requestID, .text, .rating, .writtenAt]
     private static let names = [
         "passenger_name", "passenger_age", "email", "destination", "request_id", "has_pet", "has_promotion",

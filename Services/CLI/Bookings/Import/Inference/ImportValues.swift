@@ -7,7 +7,7 @@ struct ImportValues: Sendable, Equatable {
         set { values[field.rawValue] = newValue }
     }
 
-    /// A field as a text; empty where there is none.
+    /// The value of a field as a string; empty if the field has no value.
     func text(_ field: ImportField) -> String {
         switch self[field] {
         case .text(let text): text
@@ -17,7 +17,7 @@ struct ImportValues: Sendable, Equatable {
         }
     }
 
-    /// The flight of a row with a date of birth: the passenger's age is that on the day of departure.
+    /// The flight id, if the row seems to have a date of birth. The age is then calculated for the day of departure.
     var flightForAge: String? {
         guard case .text(let age) = self[.passengerAge], age.utf8.count > 4 else { return nil }
         let flight = text(.flightID).cleaned
@@ -26,12 +26,12 @@ struct ImportValues: Sendable, Equatable {
 }
 
 extension String {
-    /// Whether it is a placeholder for a missing value. `Null` is not: it is a surname.
+    /// Whether the text is a placeholder for a missing value. `Null` is not a placeholder, because it is a surname.
     var isPlaceholder: Bool {
         utf8.count <= 4 && ["NULL", "null", "\\N", "N/A", "n/a", "N.A.", "-", "--", "—", "None"].contains(self)
     }
 
-    /// Whether it is an error that a spreadsheet shows instead of a value, in English or Spanish.
+    /// Whether the text is an error that a spreadsheet shows instead of a value, in English or Spanish.
     var isSpreadsheetError: Bool {
         guard first == "#" else { return false }
         let word = dropFirst().filter { !"!?¡¿".contains($0) }

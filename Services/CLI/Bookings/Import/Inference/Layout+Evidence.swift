@@ -1,10 +1,10 @@
 import CarameloContract
 
-/// Evidence that a column which is not used may decide about its rows.
+/// Evidence that an unassigned column could change what is booked, so that the user must map or ignore the column.
 struct Evidence {
-    /// The end of a sentence about the column.
+    /// The explanation, worded to follow the name of the column.
     let reason: String
-    /// What the column may be.
+    /// The roles that the column may have.
     let roles: [ColumnRole]
 
     init(_ reason: String, _ roles: ColumnRole...) {
@@ -14,9 +14,10 @@ struct Evidence {
 }
 
 extension Layout {
-    /// Why an unused column may decide; nil if nothing speaks for that.
+    /// Returns the evidence that an unassigned column affects the import; nil if there is none.
     ///
-    /// A shared stem counts only where the values could have that effect: `Cancelled` with nothing but `no` has none.
+    /// A suspicious heading counts only if the values could have an effect. For example, a column `Cancelled` that
+    /// contains only `no` is harmless.
     /// - Parameter flights: values that are known to be flights.
     func evidence(about column: Column, flights: Set<String>) -> Evidence? {
         guard column.isUnassigned, column.profile.filled > 0 else { return nil }
@@ -34,7 +35,7 @@ extension Layout {
         if values.allSatisfy({ StatusWord($0) == .yes && $0.flag == nil }) { return nil }
         if heading.has(.undone), column.profile.hasAffirmativeValue { return Evidence(reason, .cancelled, .status) }
         if heading.has(.status, .state), !heading.isAboutOthers { return Evidence(reason, .status) }
-        // `Paid: no`, but neither `Payment: Visa` nor `Paid at`.
+        // Match `Paid: no`, but not `Payment: Visa` or `Paid at`.
         let isDenied = values.contains {
             $0.flag == false || StatusWord.hasWarningWord($0) || StatusWord.isExclusion($0)
         }
@@ -43,7 +44,7 @@ extension Layout {
         {
             return Evidence(reason, .status)
         }
-        // `El Retiro` is a town.
+        // Names and addresses can resemble a status: `El Retiro` is a town.
         if heading.has(.address, .name, .surname) { return nil }
         return values.first(where: StatusWord.isExclusion).map { Evidence("has \($0.shown), so it \(reason)", .status) }
     }
@@ -51,7 +52,7 @@ extension Layout {
     private func quantityEvidence(_ column: Column) -> Evidence? {
         let heading = column.heading
         let counts = column.profile.values.compactMap { $0.count(of: .passengers) }
-        // `Ticket no.` numbers the rows, and `Children: 1` is a second passenger.
+        // `Ticket no.` is not a count, because it numbers the rows. `Children: 1` means a second passenger.
         let isPartySize = heading.has(.passenger, .group) && heading.has(.total, .size)
         let isNumberOfPlural = heading.has(.number) && heading.hasPlural && !heading.isAboutOthers
         let isCount = heading.has(.quantity, .many) || isPartySize || isNumberOfPlural
@@ -70,13 +71,13 @@ extension Layout {
         let isLastName = heading.has(.last) && heading.has(.name)
         let isSurname = heading.has(.surname) || isLastName
         if isSurname, !heading.has(.customer) { return Evidence("may be a part of the name", role) }
-        // With another noun it is the name of something else.
+        // If the heading has any other noun, the column names something other than a passenger.
         let parts: Set<Term> = [.first, .second, .last, .full, .and, .name, .surname]
         let isOfPassenger = heading.isAbout([.name, .passenger, .companion, .many], besides: parts)
         guard isOfPassenger else { return nil }
         let isFullOrFirstName = (heading.exactRole?.rank ?? 2) < 2
         if isMapped(.passengerName), isFullOrFirstName { return nil }
-        // `Pasajero: ADT`
+        // Single words under a heading such as `Pasajero` are more likely passenger types, such as `ADT`.
         if !heading.has(.name), !assigned.isEmpty, !column.profile.mostly({ $0.words.count > 1 }) { return nil }
         return Evidence("may name a passenger", role)
     }
@@ -97,11 +98,11 @@ extension Layout {
         return nil
     }
 
-    /// Whether a heading has a stem of a field, and values that would make a difference to it.
+    /// Whether a column's heading has a term of the field, and its values could change that field.
     private func sharesStem(_ column: Column, with field: ImportField) -> Bool {
         let heading = column.heading
         let fits = column.profile.fits(.field(field))
-        // Somebody else's address or age matters only while the passenger has none.
+        // Another person's address or age matters only if the field has no column yet.
         let isAboutOthers = has(field) && (heading.isAboutOthers || heading.has(.customer, .pet))
         let isAmount = fits && column.profile.hasAffirmativeValue && !heading.has(.number, .other, .many, .quantity)
         let isFirstOrFitting = !has(field) || fits
@@ -134,7 +135,8 @@ extension Layout {
         }
     }
 
-    /// A plain `Date` may be the journey's. Any other date may then be the sale's, unless its heading excludes that.
+    /// Whether a second date column could be the date of the sale. That is possible if the assigned column has a
+    /// generic heading such as `Date`, which may mean the date of travel.
     private func mayBeSaleDate(_ heading: Heading) -> Bool {
         guard let used = columns(of: .confirmedAt).first?.heading, !used.has(.sale, .done), !used.start.contains("crea")
         else { return false }
@@ -169,7 +171,7 @@ extension Layout {
         return meant.map { Evidence("may be \($0.name), misspelled", $0) }
     }
 
-    /// The values of unused columns that the services could know as flights.
+    /// Sample values of unassigned columns that could be flight ids, to be looked up in the services.
     var possibleFlights: Set<String> {
         guard rules.fields.contains(.flightID), !has(.flightID) else { return [] }
         let values = columns.filter(\.isUnassigned).flatMap { column in

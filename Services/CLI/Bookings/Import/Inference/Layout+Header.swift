@@ -1,20 +1,21 @@
 extension Layout {
-    /// The first line that is skipped as a title or for the headings although it has data.
+    /// The first line that was taken for a title or the header although it looks like data; nil if there is none. Such
+    /// a line suggests that the file has no header.
     var lineWithoutHeadings: Int? {
         guard let header = table.header.row else { return nil }
         let namesFields = HeaderFit(header.cells, rules).fields >= 2
-        // A title may have a date or an address, but does not fill a row.
+        // A real title may contain a date or an address, but does not fill a whole row.
         let title = table.header.titles.first { row in
             row.cells.count { !$0.isEmpty } >= min(namesFields ? 4 : 3, columns.count)
                 && dataShapes(in: row).count > (namesFields ? 1 : 0)
         }
-        // A heading may be a year or a day.
+        // A real heading may be a year or a date, so a header that names fields needs stronger evidence.
         let shapes = dataShapes(in: header)
         let isData = namesFields ? shapes.contains(.address) && shapes.count > 1 : !shapes.isEmpty
         return title?.line ?? (isData ? header.line : nil)
     }
 
-    /// The shapes of the cells that look like the values below them.
+    /// Returns the shape of each cell of `row` that resembles the values in its column.
     private func dataShapes(in row: TableRow) -> [ValueShape] {
         row.cells.indices.compactMap { index in
             guard let shape = ValueShape(row[index]) else { return nil }
@@ -23,7 +24,7 @@ extension Layout {
     }
 }
 
-/// What distinguishes a value from the words of a heading.
+/// The form of a cell that looks like data instead of a heading.
 private enum ValueShape: Equatable {
     case address, date, identifier
     /// A number, with the letters around it.

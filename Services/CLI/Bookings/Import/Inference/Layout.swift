@@ -1,13 +1,15 @@
-/// What each column of a table is used for, by options, headings and values.
+/// Assigns a role to each column of a table. The sources are, in order of precedence: `--columns`, exactly known
+/// headings, the words of other headings, and contact headings.
 struct Layout: Sendable {
     struct Column: Sendable {
         let heading: Heading
         let profile: ColumnProfile
-        /// Nil if it is not used, and nobody has said so.
+        /// Nil if no role was inferred. A column that the user has chosen to ignore has the role `ignored` instead.
         var role: ColumnRole?
-        /// Whether `--columns` names it.
+        /// Whether the role was not inferred: `--columns` has set it, or the column is a result column of a report
+        /// file.
         var isMapped = false
-        /// Whether its meaning is known, and it adds nothing: a surname beside the full name, or a region.
+        /// Whether the column is understood but not needed, such as a surname beside the full name, or a region.
         var isRedundant = false
 
         var index: Int { heading.column }
@@ -45,7 +47,7 @@ struct Layout: Sendable {
     /// The required fields that have no column.
     var missing: [[ImportField]] { rules.missing(besides: Set(columns.compactMap { $0.role?.field })) }
 
-    /// Whether `--columns` names a column of a field. Then no other one is used for it.
+    /// Whether `--columns` maps a column to the field. No other column is then inferred for that field.
     func isMapped(_ field: ImportField) -> Bool { columns.contains { $0.isMapped && $0.role?.field == field } }
 
     private mutating func applyOptions() {
@@ -67,7 +69,7 @@ struct Layout: Sendable {
         {
             columns[index].role = role
         }
-        // A full name needs no parts.
+        // If there is a column with the full name, the columns with parts of the name are not used.
         guard let full = columns(of: .passengerName).first, full.role?.rank == 0 else { return }
         for part in columns(of: .passengerName) where part.role?.rank != 0 {
             columns[part.index].role = nil
@@ -75,15 +77,15 @@ struct Layout: Sendable {
         }
     }
 
-    /// Whether a column is the one to take among those with the same meaning. The contract's name goes first.
+    /// Whether to use this column among several columns with the same role. The contract's field name takes precedence.
     private func isPreferred(_ index: Int, among candidates: [Int], _ role: ColumnRole) -> Bool {
         let exact = candidates.filter { columns[$0].heading.start == role.name.folded }
-        // Programs spell one member in several ways, each in rows of its own.
+        // In JSON, different rows may spell the same key differently, so all spellings are used.
         if table.header.isJSON, exact.contains(index) { return true }
         return candidates == [index] || exact == [index]
     }
 
-    /// Uses a column whose words leave one reading, if its values fit and no other column has that role.
+    /// Assigns the role that a heading's words imply, if the values fit and no other column has that role.
     private mutating func applyStatedHeadings() {
         var found: [(column: Column, role: ColumnRole)] = []
         for column in columns where column.isUnassigned && column.heading.exactRole.map(rules.supports) != true {
@@ -91,7 +93,7 @@ struct Layout: Sendable {
             guard columns[column.index].isUnassigned, let role = statedRole(of: column) else { continue }
             found.append((column, role))
         }
-        // The passenger's column goes before the customer's.
+        // A column about the passenger takes precedence over a column about the customer.
         let ofPassengers = Set(found.filter { !$0.column.heading.has(.customer, .buyer) }.compactMap(\.role.field))
         found.removeAll { $0.column.heading.has(.customer, .buyer) && $0.role.field.map(ofPassengers.contains) == true }
         for (column, role) in found.sorted(by: { $0.role.rank < $1.role.rank }) {
@@ -108,7 +110,8 @@ struct Layout: Sendable {
         }
     }
 
-    /// Uses the first column with values for each contact field, unless the column may decide about its rows.
+    /// Assigns the first non-empty column for each contact field, unless there is evidence that the column has another
+    /// role.
     private mutating func applyContactHeadings() {
         for column in columns where column.isUnassigned && column.profile.filled > 0 {
             guard let field = column.heading.contactField, rules.fields.contains(field), !has(field),
@@ -121,7 +124,7 @@ struct Layout: Sendable {
     private func statedRole(of column: Column) -> ColumnRole? {
         let profile = column.profile
         guard var role = column.heading.statedRole, rules.supports(role) else { return nil }
-        // `Pasajeros` heads a count, or the names.
+        // A column `Pasajeros` may contain either a count or names.
         if role == .quantity, !profile.fits(role), column.heading.terms == [.many], !has(.passengerName),
             profile.mostly({ $0.words.count > 1 })
         {
@@ -131,7 +134,8 @@ struct Layout: Sendable {
         return profile.fits(role) || isEmptyFieldColumn ? role : nil
     }
 
-    /// Whether a column adds to those that its field has: it is the first, or another part of the name.
+    /// Whether a field needs this column: either the field has no column yet, or the column is a further part of the
+    /// name.
     private func adds(_ column: Column, _ role: ColumnRole, to assigned: [Column]) -> Bool {
         if assigned.isEmpty { return true }
         let isCustomers = column.heading.has(.customer) && !assigned.contains { $0.heading.has(.customer) }
@@ -139,7 +143,7 @@ struct Layout: Sendable {
             && !assigned.contains { [0, role.rank].contains($0.role?.rank) }
     }
 
-    /// Whether the words of a column stand in other columns too, in most of the first rows.
+    /// Whether the words of column `part` also occur in the columns `whole`, in most of the sample rows.
     func isContained(_ part: Column, in whole: [Column]) -> Bool {
         let rows = table.samples.filter { !$0[part.index].isEmpty }
         let contained = rows.count { row in

@@ -2,6 +2,7 @@ import ArgumentParser
 
 /// The options of every command that reads a list: `import`, also with `--history`, and `comment --file`.
 struct ListOptions: ParsableArguments {
+    /// Whether rows that are struck through in a workbook are left out or imported.
     enum StrikethroughPolicy: String, ExpressibleByArgument, CaseIterable { case skip, keep }
 
     @Option(help: "csv, jsonl (any JSON) or xlsx; by default it is detected.")
@@ -48,7 +49,7 @@ struct ListOptions: ParsableArguments {
     @Flag(name: .customLong("dry-run"), help: "Only check the file; send nothing.")
     var dryRun = false
 
-    /// Whether any of them is given, besides `--yes`.
+    /// Whether any of these options other than `--yes` is given.
     var isUsed: Bool {
         let values: [Any?] = [format, dates, timeZone, encoding, struck, report]
         return values.contains { $0 != nil } || !(columns + defaults + statuses + sheets).isEmpty || strict || dryRun

@@ -1,14 +1,15 @@
-/// The first reading of a file: what its tables hold, before anything is sent.
+/// The result of the first pass over a file: a profile of each table, from which the column roles are inferred.
 struct ListProfile: Sendable {
     private(set) var tables: [TableProfile] = []
     private(set) var skippedSheets: [SkippedSheet] = []
-    /// What had to be guessed.
+    /// Notes on what the reader has guessed, such as the encoding.
     private(set) var notes: [String] = []
-    /// False for a pipe that is long or slow. Its later rows are judged as they come.
+    /// False if only the start of a long or slow pipe was profiled. ``ListReader`` then checks the remaining rows as
+    /// they arrive.
     private(set) var isComplete = true
     private(set) var separator = UInt8(ascii: ",")
 
-    /// - Parameter isPatient: whether to wait for the end of a pipe in any case.
+    /// - Parameter readsWholePipe: whether to read a pipe to its end, however long that takes.
     init(_ file: ImportFile, _ rules: ListRules, readsWholePipe: Bool) async throws(ImportFailure) {
         var reader = try await TableReader(file, rules)
         var hasRows = false

@@ -1,4 +1,4 @@
-/// A list whose columns are judged, and about which nothing is open that would stop a script.
+/// An input file together with the inferred layout of each of its tables.
 struct InferredList: Sendable {
     let profile: ListProfile
     let rules: ListRules
@@ -11,24 +11,24 @@ struct InferredList: Sendable {
     }
 }
 
-/// Reads the records of a judged list from its start.
+/// Reads the records of a list in batches, from the start of the file.
 struct ListReader {
     private let list: InferredList
     private var tables: TableReader
     private var current: (layout: Layout, records: RecordReader)?
     private var serial = 0
 
-    /// How much was read, from 0 to 1; nil where the size is not known.
+    /// The fraction of the file that has been read; nil if the file's size is unknown.
     var fractionRead: Double? { tables.source.fractionRead }
 
-    /// - Parameter isLast: whether the file is not read again afterwards.
+    /// - Parameter isLastPass: whether this is the last pass, after which piped input need not be buffered.
     init(_ file: ImportFile, _ list: InferredList, isLastPass: Bool) async throws(ImportFailure) {
         self.list = list
         tables = try await TableReader(file, list.rules)
         if isLastPass { file.stopBuffering() }
     }
 
-    /// The next records, which may be none yet; nil at the end.
+    /// Returns the next batch, which may be empty; nil at the end of the file.
     mutating func next() async throws(ImportFailure) -> [ImportRecord]? {
         guard let found = try await tables.next() else { return nil }
         let sheet = found.header.sheet
@@ -54,11 +54,12 @@ struct ListReader {
         return records
     }
 
-    /// Judges the columns again with rows that the survey has not seen.
+    /// Infers the layout again, including rows that the first pass has not seen.
+    /// - Throws: if the new rows raise a blocking question.
     private func reinfer(_ layout: Layout, with rows: TableRows) throws(ImportFailure) -> Layout {
         var table = layout.table
         table.add(rows)
-        // Judging is slow, and most rows bring nothing new.
+        // Inference is slow, so it is skipped if the rows add no new column, value or caption.
         if table.distinctCount == layout.table.distinctCount { return layout }
         let updated = Layout(table, list.rules)
         let blocking = updated.questions(flights: []).filter(\.isBlocking)

@@ -1,25 +1,25 @@
 import ArgumentParser
 import CarameloTime
 
-/// What a list is for, and what the user has said about it by options and answers.
+/// The rules for reading a list: its purpose, the options, and the user's answers to questions.
 struct ListRules: Sendable {
     enum Purpose { case requests, groups, history, comments, timetable }
 
     let purpose: Purpose
     private(set) var options: ListOptions
-    /// `--amounts`, of `--history`.
+    /// The value of `--amounts`, which requires `--history`.
     var scale: AmountScale?
-    /// `--out-of`, of comments.
+    /// The value of `--out-of`, which applies to comments.
     var maxRating: Int?
-    /// Whether to take rows that an earlier report marks as duplicates.
+    /// Whether to import rows that an earlier report marks as duplicates.
     var allowsDuplicates = false
-    /// For rows without a value.
+    /// The values of `--set`, which apply to rows without a value.
     private(set) var defaults = ImportValues()
     /// The zone of `--time-zone`.
     private(set) var zone: LocalClock?
     /// The roles of `--columns`, by ``Heading/key(_:)`` or by `#` and the column's number.
     private var roles: [String: ColumnRole] = [:]
-    /// Whether a row counts, by the key of its status.
+    /// The values of `--status`: whether to import rows with a status, keyed by the folded status.
     private var statusOverrides: [String: Bool] = [:]
     private var mappingCount = 0
 
@@ -43,7 +43,7 @@ struct ListRules: Sendable {
         }
     }
 
-    /// The fields that each row needs: one of each list.
+    /// The required fields. Each row needs at least one field of each inner array.
     var required: [[ImportField]] {
         let passenger: [[ImportField]] = [[.passengerName], [.passengerAge], [.email], [.destination]]
         switch purpose {
@@ -54,12 +54,12 @@ struct ListRules: Sendable {
         }
     }
 
-    /// The required fields that are neither among these nor given by `--set`.
+    /// Returns the required fields that are neither in `found` nor supplied by `--set`.
     func missing(besides found: Set<ImportField>) -> [[ImportField]] {
         required.filter { $0.allSatisfy { !found.contains($0) && defaults[$0] == nil } }
     }
 
-    /// Whether a role has any effect in this list. A currency has none without amounts.
+    /// Whether a role applies to this kind of list. For example, a currency column applies only to a list with amounts.
     func supports(_ role: ColumnRole) -> Bool {
         role.field.map(fields.contains) ?? (role != .currency || purpose == .history)
     }
@@ -69,17 +69,17 @@ struct ListRules: Sendable {
         roles["#\(heading.column + 1)"] ?? (heading.text.isEmpty ? nil : roles[Heading.key(heading.text)])
     }
 
-    /// The role that a heading has, as far as can be told without its values.
+    /// The probable role of a column, based on `--columns` and its heading, but not on its values.
     func likelyRole(of heading: Heading) -> ColumnRole? {
         mappedRole(of: heading) ?? [heading.exactRole, heading.statedRole].compactMap(\.self).first(where: supports)
     }
 
-    /// Whether `--status` says that rows with this word count; nil if it does not name it.
+    /// Whether `--status` includes or excludes rows with this status; nil if the option does not mention the status.
     func importsRows(withStatus word: String) -> Bool? {
         statusOverrides.isEmpty ? nil : statusOverrides[Self.key(word)]
     }
 
-    /// Adds an option, as from an answer.
+    /// Applies an option from the command line, or from the answer to a question.
     mutating func apply(_ setting: Setting) throws(ValidationError) {
         let value = setting.value
         switch setting.option {
@@ -121,7 +121,7 @@ struct ListRules: Sendable {
         statusOverrides[Self.key(word)] = isImported
     }
 
-    /// Symbols such as `✔` have no folded form.
+    /// The key of a status: its folded form, or the text itself for a symbol such as `✔`, whose folded form is empty.
     private static func key(_ word: String) -> String { word.folded.isEmpty ? word : word.folded }
 
     private static func parts(_ pair: String, _ option: String, _ example: String) throws(ValidationError) -> (

@@ -1,7 +1,7 @@
 import CarameloTime
 
 extension LocalClock {
-    /// What ``init(typed:)`` takes, for messages.
+    /// Examples of the input that ``init(typed:)`` accepts, for error messages.
     static var examples: String { "like UTC, UTC+1, -03:00 or Europe/Madrid" }
 
     /// Reads an offset from UTC, or the name of a zone.

@@ -2,30 +2,33 @@ import CarameloCommandLine
 import CarameloLanguages
 import CarameloWorkbook
 
-/// Where a row stands in its file.
+/// The position of a row in its file.
 struct RowLocation: Sendable, Equatable {
-    /// The number of its first line, from 1 on.
+    /// The number of the row's first line, starting at 1.
     let line: Int
-    /// Its sheet, where several are read.
+    /// The name of the sheet; nil unless several sheets are read.
     var sheet: String?
-    /// Its place among all rows, from 0 on. Several rows of JSON may be in one line.
+    /// The index of the row among all rows. Line numbers are not unique, because one line of JSON may contain several
+    /// rows.
     var serial = 0
 
-    /// `line 7`, or `line 7 of 'Marzo'`
+    /// The position for messages, such as `line 7` or `line 7 of 'Marzo'`.
     var shown: String { "line \(NumberFormat.count(line))" + (sheet.map { " of \($0.shown)" } ?? "") }
 }
 
-/// One row of a file, as values of fields.
+/// One row of a file, mapped to fields but not yet validated.
 struct ImportRecord: Sendable, Equatable {
+    /// How the import treats the row. Each associated value is the reason that is shown to the user.
     enum Disposition: Sendable, Equatable {
+        /// The row goes on to validation.
         case accepted
-        /// Its cells can't be told apart.
+        /// The row can't be split into its columns.
         case unreadable(String)
-        /// A column that is no field, or a cell's format, speaks against it. The values don't show that.
+        /// The row is invalid for a reason that its fields don't show, such as a quantity column or a cell's format.
         case problem(String)
-        /// It is no booking, or no longer one.
+        /// The row is deliberately not imported, for example because its status is `cancelled`.
         case leftOut(String)
-        /// It is no row of the list, but totals, a caption or a note.
+        /// The line is not a data row. It has totals, a caption, a note or a repeated header.
         case notARow(String)
     }
 
@@ -34,16 +37,16 @@ struct ImportRecord: Sendable, Equatable {
     var values = ImportValues()
 }
 
-/// Reads the rows of a table by its layout.
+/// Converts the rows of a table into records, using the table's layout.
 struct RecordReader {
     private let layout: Layout
     private let cells: CellReader
-    /// The columns of each field that has some, by rank.
+    /// The fields that have columns, each with its columns in the order of their rank.
     private let fields: [(field: ImportField, columns: [Layout.Column])]
     private let filterColumns: [Layout.Column]
-    /// The caption above the rows, if `--status` leaves them out.
+    /// The caption of the current section, if `--status` excludes that section.
     var caption: String?
-    /// What each status has said, since there are few.
+    /// A cache of classified statuses. A file has few distinct statuses.
     private var statuses: [String: StatusWord] = [:]
 
     private var rules: ListRules { layout.rules }
@@ -78,7 +81,7 @@ struct RecordReader {
         return record
     }
 
-    /// Why a line is no row of the list.
+    /// Returns the reason why a line is not a data row; nil for a data row. Also tracks the current caption.
     private mutating func reasonToSkip(_ row: TableRow) -> String? {
         if header.isJSON { return nil }
         if header.isRepeated(by: row) { return "the line repeats the header" }
@@ -92,12 +95,12 @@ struct RecordReader {
             return "the line has only \(row[column].shown)"
         }
         if fields.contains(where: { !$0.field.isContact && isFilled($0.columns) }) { return nil }
-        // A report stands for an unreadable row by its line alone.
+        // In a report file, the entry for an unreadable row has no values, but still counts as a row.
         if layout.isReport, case .problem = dispositionFromReport(row) { return nil }
         return "the line has only \(row.text.shown)"
     }
 
-    /// All that speaks against a row besides its values.
+    /// Returns all reasons not to import a row, other than invalid field values.
     private mutating func objections(to row: TableRow) -> [ImportRecord.Disposition] {
         var dispositions = filterColumns.compactMap { disposition(of: $0, row[$0.index]) }
         if let caption { dispositions.append(.leftOut("the row is below \(caption.shown)")) }
@@ -137,7 +140,8 @@ struct RecordReader {
         }
     }
 
-    /// What an earlier import has decided about a row of its report, and nobody has changed since.
+    /// For a row of a report file, returns the earlier import's decision not to send the row, unless the user has
+    /// cleared it.
     private func dispositionFromReport(_ row: TableRow) -> ImportRecord.Disposition? {
         func cell(_ name: String) -> String { header.names.firstIndex(of: name).map { row[$0] } ?? "" }
         if cell("what_to_do") == ImportAdvice.decide { return .problem(cell("reason")) }
@@ -149,17 +153,18 @@ struct RecordReader {
 }
 
 extension Layout {
-    /// What a value of a status column says. `--status` goes first.
+    /// Classifies a value of a status column. `--status` takes precedence.
     func status(_ value: String, in column: Column) -> StatusWord {
         if let isImported = rules.importsRows(withStatus: value) { return isImported ? .yes : .no }
-        // `Paid: no`. Below `Status`, a 0 or a 1 may be any code.
+        // Booleans count only under a heading such as `Paid`. Under `Status`, 0 and 1 may be arbitrary codes.
         if column.heading.has(.done, .payment), !column.heading.has(.undone), let flag = value.flag {
             return flag ? .yes : .no
         }
         return StatusWord(value)
     }
 
-    /// Whether the only cell of a line is a caption. In the column of a field it may be an incomplete row.
+    /// Whether the only non-empty cell of a line is a section caption. If the cell is in a field's column, the line may
+    /// instead be an incomplete row.
     func isCaption(_ text: String, in column: Int) -> Bool {
         guard text.contains(where: \.isLetter) else { return false }
         guard column < columns.count, columns[column].role?.field?.isContact == false else { return true }

@@ -1,12 +1,13 @@
-/// What a value of a status says about its row, by the stems of its words.
+/// Classifies a status, such as `Paid` or `Cancelado`, by the stems of its words, to decide whether its row is
+/// imported.
 enum StatusWord: Equatable {
-    /// The row counts.
+    /// The row is imported.
     case yes
-    /// The row is not a booking, or no longer one.
+    /// The row is left out, because it is cancelled, refunded or failed.
     case no
-    /// It is a status, but only the user knows whether such a row counts: `pending`, `partially refunded`.
+    /// Only the user can decide whether to import the row, as for `pending` or `partially refunded`.
     case ambiguous
-    /// It has no word of a status.
+    /// The value contains no known status word.
     case unknown
 
     private static let yesStems = stems(
@@ -25,7 +26,7 @@ enum StatusWord: Equatable {
         pend pendient wait waitlist esper standby suplent hold process proces unpaid unconfirm inactiv partial \
         partially parcial draft borrador baj noshow tentativ provisional cotiz abandon cancelacion cancellation
         """)
-    /// Words that don't change what the others say.
+    /// Words that don't affect the classification.
     private static let neutral = stems(
         "total fully in wc by por el la the customer client user usuari order pedid orden payment status estad")
 
@@ -36,19 +37,20 @@ enum StatusWord: Equatable {
         {
             self = .unknown
         } else if stems.isSubset(of: Self.yesStems) {
-            // `Por pago` is still to be paid.
+            // `Por pago` means that the payment is still due.
             self = value.words.first == "por" ? .ambiguous : .yes
         } else {
             self = stems.isSubset(of: Self.yesStems.union(Self.noStems)) ? .no : .ambiguous
         }
     }
 
-    /// Whether a text has a word that speaks against its rows.
+    /// Whether a text contains a negative or ambiguous status word.
     static func hasWarningWord(_ text: String) -> Bool {
         text.words.map(stem).contains { noStems.contains($0) || ambiguousStems.contains($0) }
     }
 
-    /// Whether a value is nothing but a status that speaks against its row, unlike a note that mentions one.
+    /// Whether a value consists only of a status that excludes its row. A note that merely mentions such a status does
+    /// not count.
     static func isExclusion(_ value: String) -> Bool {
         let words = value.words
         let rest = words.filter { !["no", "not", "sin", "on", "en", "de", "list", "lista"].contains($0) }
@@ -60,10 +62,12 @@ enum StatusWord: Equatable {
         return ["no", "not", "sin"].contains(words[0]) && words.count > 1
     }
 
-    /// The open words that say something without a heading. `Pendiente` or `Baja` may be about anything.
+    /// The ambiguous words that denote a booking status under any heading. Others, such as `Pendiente` or `Baja`, could
+    /// refer to anything.
     private static let waiting = stems("wait waitlist esper standby noshow unpaid cancelacion cancellation")
 
-    /// A cheap test of the first letters, for columns of many different values.
+    /// A fast filter for ``isExclusion(_:)`` that compares only the first three bytes, for columns with many distinct
+    /// values.
     static func mayBeExclusion(_ value: String) -> Bool { beginnings.contains(value.utf8.prefix(3).map { $0 | 0x20 }) }
 
     private static let beginnings = Set(

@@ -1,29 +1,32 @@
 import CarameloWorkbook
 
-/// What the values of a column are like.
+/// Statistics and sample values of one column, from which its role is inferred.
 struct ColumnProfile: Sendable {
-    /// Of more different values only those are kept that may decide about a row.
+    /// The number of distinct values to keep. Beyond this limit, only values that may affect the import are added, up
+    /// to twice the limit.
     private static let limit = 300
 
-    /// The different values, in the order of the file.
+    /// The distinct values, in the order of their first occurrence.
     private(set) var values: [String] = []
     private(set) var counts: [String: Int] = [:]
-    /// How many cells are filled.
+    /// The number of non-empty cells.
     private(set) var filled = 0
     private(set) var strikethroughCount = 0
-    /// Cells that a spreadsheet has as dates, and those of them whose day may be a month.
+    /// The number of cells that are formatted as dates, and the number of those whose day could also be a month.
     private(set) var dates = 0
     private(set) var swappableDates = 0
-    /// Whether a date that a spreadsheet has left as text follows such cells. ``values`` may be full by then.
+    /// Whether a date in text form follows a swappable date cell. This is tracked separately, because ``values`` may be
+    /// full by then.
     private var hasLaterTextDate = false
     private(set) var hasJSONNumbers = false
-    /// Whether a cell is a text with a whole number; see ``TableRow/hasIntegerText(at:)``.
+    /// Whether any cell is a string that contains an integer; see ``TableRow/hasIntegerText(at:)``.
     private(set) var hasIntegerTexts = false
-    /// A value whose encoding had to be repaired.
+    /// The first value whose encoding had to be repaired.
     private(set) var repaired: String?
 
     mutating func add(_ row: TableRow, _ column: Int) {
-        // Names and addresses differ in each row. Cleaning and counting them would double the time of an import.
+        // Once the limit is reached, ordinary values are neither cleaned nor counted. Names and addresses differ in
+        // each row, and processing all of them would double the time of an import.
         let raw = row.cells[column]
         let skipsCounting = values.count >= Self.limit && raw.utf8.first != 0x20 && !Self.mayAffectImport(raw)
         let value = skipsCounting ? raw : row[column]
@@ -62,20 +65,22 @@ struct ColumnProfile: Sendable {
         !value.prefix(4).allSatisfy(\.isNumber) && ImportDate(value) != nil
     }
 
-    /// A spreadsheet that expects the month first makes a date of `03/04/1992`, and leaves `25/04/1992` a text.
+    /// Warns if a column mixes date cells with dates in text form. A spreadsheet that expects the month first converts
+    /// `03/04/1992` to the wrong date, and leaves `25/04/1992` as text.
     func dayMonthSwapWarning(heading: String) -> String? {
         guard swappableDates > 0, hasLaterTextDate || values.contains(where: Self.isTextDate) else { return nil }
         return "only some cells of \(heading) are dates, and the others are text: "
             + "day and month may be swapped in \(swappableDates.counted("row"))"
     }
 
-    /// Whether at least half of the different values pass a test.
+    /// Whether at least half of the distinct values pass a test.
     func mostly(_ test: (String) -> Bool) -> Bool { !values.isEmpty && values.count(where: test) * 2 >= values.count }
 }
 
-/// What a table holds, as far as it was read. It is the evidence by which the columns are judged.
+/// The header, the column profiles and the captions of a table, as far as it has been read. ``Layout`` infers the
+/// column roles from them.
 struct TableProfile: Sendable {
-    /// A line with one cell between the rows, such as `LISTA DE ESPERA`.
+    /// A section caption: a line with a single cell between the rows, such as `LISTA DE ESPERA`.
     struct Caption: Sendable {
         let line: Int
         let column: Int
@@ -91,12 +96,12 @@ struct TableProfile: Sendable {
     private(set) var captions: [Caption] = []
     /// The first rows.
     private(set) var samples: [TableRow] = []
-    /// Whether the last caption is the one above the next row.
+    /// Whether the next row belongs to the last entry of ``captions``.
     private var isBelowCaption = false
 
     init(_ header: TableHeader) { self.header = header }
 
-    /// The number of columns, with those that have values and no heading.
+    /// The number of columns, including columns that have values but no heading.
     var width: Int { max(header.names.count, profiles.count) }
 
     /// A number that grows with each new column, value and caption.
@@ -134,13 +139,14 @@ struct TableProfile: Sendable {
 }
 
 extension TableHeader {
-    /// The column of a row's only cell, if the table is wide enough for that to be a caption.
+    /// The column of a row's only non-empty cell, if the table is wide enough for that cell to be a caption.
     func captionColumn(of row: TableRow) -> Int? { isJSON || names.count < 3 ? nil : row.loneColumn }
 
-    /// Whether a row has the headings again, as at the top of a page.
+    /// Whether a row repeats the header, as at the top of a printed page.
     func isRepeated(by other: TableRow) -> Bool { other.cells == row?.cells }
 
-    /// Whether a row has more values than there are columns. Values after an empty cell are a note beside the table.
+    /// Whether a row has more values than the header has columns. Extra values that follow an empty cell don't count,
+    /// because they are a note beside the table.
     func isShifted(_ other: TableRow) -> Bool {
         guard !isJSON, other.cells.count > names.count else { return false }
         return !other.cells[names.count].cleaned.isEmpty

@@ -1,22 +1,25 @@
-/// What a word of a heading is about. Headings are read by these, so each word is known in every combination.
+/// The meaning of a word in a heading. Headings are matched by their terms instead of their text, so that a known word
+/// is recognized in any combination.
 enum Term: CaseIterable, Sendable {
     case name, surname, first, second, last, full, and
-    /// Who travels; who buys, and may travel too; somebody who travels along; anybody or anything else.
+    /// People: the traveller, the customer (who may also travel), a travel companion, and anyone or anything else.
     case passenger, customer, companion, other
-    /// Who pays or is written to. The address may be the passenger's, but the name need not be.
+    /// The payer or contact person. The address may be the passenger's, but the name may not be.
     case buyer
     case age, birth, email, address, destination, pet, promotion, flight, expiry, request, group
     case date, time, zone, sale, payment, total, fare, discount, tax, currency
-    /// `Estado` is a status or a region.
+    /// `state` (`Estado`) may mean a status or a region. `undone` covers words such as `cancelled`, and `done` words
+    /// such as `paid`.
     case status, state, undone, done
-    /// `Cantidad`; `Pasajeros` and `Seats`; `Group size`; `Número`.
+    /// Examples, in order: `Cantidad`; `Pasajeros` and `Seats`; `Group size`; `Número`.
     case quantity, many, size, number
     case text, rating
     /// Articles, prepositions, and verbs that add nothing.
     case filler
     case unknown
 
-    /// The stems, folded. One with `*` begins a word; the others are a word, or its singular.
+    /// The folded stems of the term. A stem that ends in `*` matches the beginning of a word. The other stems match a
+    /// whole word or its singular.
     private var stems: String {
         switch self {
         case .name: "name nombre nom"
@@ -80,7 +83,7 @@ enum Term: CaseIterable, Sendable {
         }
     }
 
-    /// Nouns whose plural heads a count, as in `Adults` and `Número de asientos`.
+    /// Nouns whose plural denotes a count, as in `Adults` and `Número de asientos`.
     private static let counted: Set<String> = [
         "passenger", "pasajero", "viajero", "traveler", "traveller", "attendee", "asistente", "participant",
         "participante", "guest", "persona", "person", "adult", "adulto", "ticket", "tiquete", "boleto", "billete",
@@ -91,7 +94,7 @@ enum Term: CaseIterable, Sendable {
         allCases.flatMap { term in term.stems.split(separator: " ").map { (String($0), term) } }
     ) { first, _ in first }
 
-    /// The terms of a folded word: two if it is made of two, as `fechavuelo` is.
+    /// Returns the term of a folded word, or two terms for a compound such as `fechavuelo`.
     static func terms(of word: String) -> [Term] {
         if let term = Term(word: word) { return [term] }
         for length in stride(from: 3, through: min(word.count - 3, 20), by: 1) {
@@ -117,7 +120,8 @@ enum Term: CaseIterable, Sendable {
 }
 
 extension String {
-    /// The words and numbers in it, folded. A capital after a small letter begins a word, as in `hasPet`.
+    /// The words and numbers in the text, folded. An upper-case letter after a lower-case letter begins a new word, as
+    /// in `hasPet`.
     var words: [String] {
         var words: [String] = []
         var word = ""

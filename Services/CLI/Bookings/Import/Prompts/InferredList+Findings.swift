@@ -1,8 +1,8 @@
 import CarameloTime
 
-/// What the user is told about a list, and asked.
+/// Builds the questions and the notes that the user sees about a list.
 extension InferredList {
-    /// All that is open, in the order in which it is asked.
+    /// All unanswered questions, in the order in which they are asked.
     func questions(flights: Set<String>) -> [Question] {
         let ofTables = layouts.flatMap { $0.questions(flights: flights) }.distinct
         let hasTable = layouts.contains(where: \.missing.isEmpty)
@@ -23,12 +23,12 @@ extension InferredList {
             isBlocking: rules.options.strict || !hasTable)
     }
 
-    /// What had to be guessed, and what is left out before any row is read.
+    /// Notes on what was guessed, and on the titles and sheets that are skipped.
     var remarks: [String] {
         (profile.notes + layouts.flatMap(\.remarks)).distinct + profile.skippedSheets.map(\.sentence)
     }
 
-    /// The same with the meaning of each column, for a script's standard error.
+    /// The ``remarks`` together with the column roles. A non-interactive import prints them to standard error.
     var notes: [String] {
         var notes = layouts.flatMap(\.columnNotes).distinct + remarks
         if profile.skippedSheets.contains(where: \.isList) {

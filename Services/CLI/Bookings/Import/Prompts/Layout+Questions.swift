@@ -1,8 +1,8 @@
-/// What is open about the columns of a table.
+/// Builds the questions about missing, unassigned and doubtful columns.
 extension Layout {
     /// - Parameter flights: values that are known to be flights.
     func questions(flights: Set<String>) -> [Question] {
-        // JSON without any readable object has only rows with problems.
+        // If JSON has no readable object, each row reports its own problem, and there is nothing to ask.
         if table.header.isJSON, columns.isEmpty { return [] }
         if let problem = table.header.row?.problem { return [Question("\(headerLocation): \(problem)", [])] }
         if let line = lineWithoutHeadings {
@@ -45,7 +45,7 @@ extension Layout {
         return question
     }
 
-    /// Whether a column may be a missing field, by a stem or by values that only this field has.
+    /// Whether a column is a likely source for a missing field, because of its heading or its distinctive values.
     private func isLikely(_ column: Column, _ field: ImportField) -> Bool {
         let heading = column.heading
         if heading.exactRole?.field == field { return true }
@@ -71,7 +71,7 @@ extension Layout {
         return Question("\(name) is not used, which --strict does not allow", choices(for: column, []))
     }
 
-    /// An order's number, as in a shop's column `Name`.
+    /// Asks about a name column without letters. In a shop's export, for example, the column `Name` has order numbers.
     private var numericNameQuestion: Question? {
         let suspect = columns(of: .passengerName).first { column in
             !column.isMapped && column.profile.mostly { !$0.contains(where: \.isLetter) }
@@ -82,7 +82,7 @@ extension Layout {
         }
     }
 
-    /// Surnames alone, while the first names may stand under an unknown heading.
+    /// Asks for the column of first names if only surnames were found. The first names may have an unknown heading.
     private var surnameQuestion: Question? {
         guard let first = columns(of: .passengerName).first, !first.isMapped, first.role?.rank ?? 0 >= 3 else {
             return nil
@@ -100,7 +100,7 @@ extension Layout {
             choices + [Choice("continue without first names", setting(first, role))])
     }
 
-    /// Without `--groups` the corrected report of groups would book their rows one by one.
+    /// Stops the import of a group report without `--groups`, which would book the members of each group separately.
     private var groupQuestion: Question? {
         let column = columns.first {
             $0.isUnassigned && $0.heading.text == ImportField.groupID.name && $0.profile.filled > 0
@@ -111,7 +111,7 @@ extension Layout {
             choices(for: column, []))
     }
 
-    /// The answers about a column: each of these roles, or none.
+    /// The choices for a column: one for each of the given roles, and one to ignore the column.
     func choices(for column: Column, _ roles: [ColumnRole]) -> [Choice] {
         (roles + [.ignored]).map { Choice($0.meaning, setting(column, $0)) }
     }
@@ -119,7 +119,7 @@ extension Layout {
     /// The option that gives a column a role.
     func setting(_ column: Column, _ role: ColumnRole) -> Setting {
         var pairs = [reference(to: column) + "=" + role.name]
-        // Naming one column of a field drops the others, so the other parts of a name are named with it.
+        // Mapping one column of a field disables the inferred columns, so the other parts of a name must be mapped too.
         if role.field == .passengerName {
             let parts = columns(of: .passengerName)
             let all = parts.contains { $0.index == column.index } ? parts : parts + [column]
@@ -132,7 +132,7 @@ extension Layout {
         return Setting(.columns, pairs.joined(separator: ","))
     }
 
-    /// A column's heading, or its number where that is missing or stands twice.
+    /// How `--columns` refers to a column: by its heading, or by its number if the heading is missing or not unique.
     private func reference(to column: Column) -> String {
         let key = Heading.key(column.heading.text)
         let isUnique = !column.heading.text.folded.isEmpty && columns.count { Heading.key($0.heading.text) == key } == 1
@@ -142,7 +142,7 @@ extension Layout {
 }
 
 extension Heading {
-    /// Whether it may head a booking's own number.
+    /// Whether the heading may denote another system's booking number.
     var isBookingNumber: Bool {
         ["localizador", "pnr", "reference", "referencia", "bookingreference", "confirmation"].contains(start)
             || isAbout([.sale], besides: [.number])

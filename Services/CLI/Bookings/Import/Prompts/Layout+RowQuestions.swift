@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// What is open about some rows of a table. In a script most of it is a problem of those rows only.
+/// Builds the questions that concern only some rows of a table. Most of them don't block a non-interactive import,
+/// which reports the affected rows as problems instead.
 extension Layout {
     var rowQuestions: [Question] {
         columns.flatMap(statusQuestions) + captionQuestions + [struckQuestion, orderQuestion].compactMap(\.self)
@@ -21,7 +22,7 @@ extension Layout {
         }
     }
 
-    /// In Colombia a payment that is `cancelado` has been made.
+    /// Whether a status may mean "paid". In Colombian Spanish, a payment that is `cancelado` has been made.
     func mayMeanPaid(_ value: String, in column: Column) -> Bool {
         column.heading.has(.payment) && ["cancelado", "cancelada"].contains(value.folded)
             && rules.importsRows(withStatus: value) == nil
@@ -70,7 +71,7 @@ extension Layout {
         return nil
     }
 
-    /// The used columns that may have dates.
+    /// The assigned columns that may contain dates.
     var dateColumns: [Column] {
         columns.filter { [.passengerAge, .confirmedAt, .writtenAt].contains($0.role?.field) }
     }

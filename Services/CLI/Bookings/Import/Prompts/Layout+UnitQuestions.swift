@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// What is open about the units of the columns that are used.
+/// Builds the questions about the currency, scale, time zone or rating scale of the assigned columns.
 extension Layout {
     var unitQuestions: [Question] {
         columns.filter { $0.profile.filled > 0 }.compactMap { column in
@@ -38,11 +38,11 @@ extension Layout {
             return Question("quoted numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
         }
         guard !column.isMapped else { return nil }
-        // Only the contract's own names promise the contract's unit.
+        // A JSON number is assumed to be in hundredths only if its key is the contract's field name.
         if column.profile.hasJSONNumbers, heading.start != column.role?.name.folded {
             return Question("numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
         }
-        // `Total (sin IVA)`
+        // Unknown text in brackets may change the meaning of the amount, as in `Total (sin IVA)`.
         guard !heading.remarks.isEmpty, let role = column.role else { return nil }
         return Question("the text in brackets in \(heading.shown) is not understood", choices(for: column, [role]))
     }
@@ -67,7 +67,7 @@ extension Layout {
 
     private func ratingQuestion(_ column: Column) -> Question? {
         guard rules.maxRating == nil else { return nil }
-        // `8` and `8/10`
+        // A rating may be written as `8` or as `8/10`.
         let numbers = column.profile.values.flatMap { $0.split(separator: "/") }.compactMap {
             String($0).cleaned.count(of: .age)
         }

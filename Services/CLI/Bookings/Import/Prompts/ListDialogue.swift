@@ -2,14 +2,14 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Asks a person about a list, and remembers the answers as options.
+/// Asks the user about a list on the terminal, and records each answer as the equivalent command-line options.
 struct ListDialogue {
     private let output = Output.error
-    /// The options that the answers so far amount to.
+    /// The options that are equivalent to the answers so far.
     private(set) var settings: [Setting] = []
 
-    /// Asks until there is an answer, and applies it.
-    /// - Throws: status 1 if the person gives none.
+    /// Repeats a question until the answer is valid, and applies the answer to `rules`.
+    /// - Throws: status 1 if the user gives no answer.
     mutating func ask(_ question: Question, _ rules: inout ListRules) throws(ImportFailure) {
         output.line()
         output.line(
@@ -34,9 +34,9 @@ struct ListDialogue {
         }
     }
 
-    /// Asks whether to go on, or lets the person change a column.
-    /// - Returns: false after a change.
-    /// - Throws: status 1 unless the person agrees.
+    /// Asks for confirmation. The user can instead enter a column's number to change its role.
+    /// - Returns: true if the user has confirmed; false if the user has changed a column.
+    /// - Throws: status 1 if the user declines.
     mutating func confirm(_ text: String, _ layouts: [Layout], _ rules: inout ListRules) throws(ImportFailure) -> Bool {
         while true {
             guard let answer = read("\(text) [y/N, or a column's number to change it]") else { throw .declined }
@@ -50,14 +50,14 @@ struct ListDialogue {
         }
     }
 
-    /// Prints the options that give the same answers, if there were any.
+    /// Prints the options that reproduce the user's answers, if there were any answers.
     func showOptions() {
         guard !settings.isEmpty else { return }
         output.line("These options give the same answers next time:")
         output.line("  " + output.styled(settings.map(\.shellArguments).joined(separator: " "), .cyan))
     }
 
-    /// The next line that the person types; nil for an empty one, and at the end of the input.
+    /// Prompts for a line. Returns nil for an empty line, and at the end of the input.
     private func read(_ prompt: String) -> String? {
         output.write(prompt + " ")
         guard let line = readLine() else {

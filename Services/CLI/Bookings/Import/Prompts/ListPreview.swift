@@ -1,9 +1,9 @@
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Shows on a terminal how a list is understood.
+/// Shows on a terminal how a list will be interpreted.
 enum ListPreview {
-    /// Shows each column with its role and some of its values, and what is left out.
+    /// Prints each column with its role and sample values, followed by the remarks about the list.
     static func show(_ list: InferredList, named name: String) {
         let output = Output.error
         for layout in list.layouts {

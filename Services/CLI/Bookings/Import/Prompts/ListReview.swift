@@ -1,16 +1,19 @@
 import CarameloCommandLine
 
-/// Settles how a list is read, before anything is sent. It shows and asks on a terminal, and stops a script.
+/// Determines how a list is read, before anything is sent. On a terminal it shows a preview and asks questions. In a
+/// script it fails if a blocking question is unanswered.
 struct ListReview {
-    /// The last question if no row can be sent. A column may have the wrong role, and can still be changed.
+    /// The confirmation prompt if no row can be sent. The user is still asked, because the cause may be a wrong column
+    /// role, which can be changed at the prompt.
     static let nothingToSend = "No row can be sent. Continue, and only report the rows?"
 
     let file: ImportFile
     let rules: ListRules
-    /// Finds out which of some values are flights.
+    /// Returns the values that are ids of existing flights.
     var flights: (Set<String>) async -> Set<String> = { _ in [] }
 
-    /// - Throws: status 65 with the options that settle what may decide.
+    /// Infers the layout without asking, and prints notes about the result.
+    /// - Throws: status 65 if there are blocking questions. The message lists the options that answer them.
     func inScript() async throws(ImportFailure) -> InferredList {
         let list = InferredList(try await ListProfile(file, rules, readsWholePipe: false), rules)
         let blocking = await questions(about: list).filter(\.isBlocking)
@@ -19,9 +22,9 @@ struct ListReview {
         return list
     }
 
-    /// - Parameter rehearse: checks all rows, shows their count and sum, and returns the question whether to send
-    ///   them.
-    /// - Throws: status 1 if the person does not agree.
+    /// Shows the inferred layout and asks questions, until the user confirms.
+    /// - Parameter showEstimate: checks all rows, prints their count and total, and returns the confirmation prompt.
+    /// - Throws: status 1 if the user declines.
     func onTerminal(showEstimate: (InferredList) async throws(ImportFailure) -> String) async throws(ImportFailure)
         -> InferredList
     {
@@ -38,7 +41,7 @@ struct ListReview {
         }
     }
 
-    /// Asks until nothing is open.
+    /// Asks one question at a time, and infers the layout again after each answer, until no question remains.
     private func askOpenQuestions(_ rules: inout ListRules, _ dialogue: inout ListDialogue) async throws(ImportFailure)
         -> InferredList
     {
@@ -57,7 +60,8 @@ struct ListReview {
             if !isShown { ListPreview.show(list, named: file.name) }
             isShown = true
             try dialogue.ask(question, &rules)
-            // Other answers don't change what the file holds, but may change which row has the headings.
+            // The file is profiled again if the sheet has changed, or if a field was missing: the answer may then
+            // change which row is the header.
             let isSheet = dialogue.settings.last?.option == .sheet
             if isSheet || !list.layouts.allSatisfy(\.missing.isEmpty) { profile = nil }
         }

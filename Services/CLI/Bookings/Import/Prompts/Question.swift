@@ -1,6 +1,6 @@
 import CarameloCommandLine
 
-/// One option with its value.
+/// A command-line option with its value. Each answer to a question is expressed as such options.
 struct Setting: Equatable, Sendable {
     enum Option: String, Sendable {
         case columns, set, status, dates, encoding, sheet, struck, amounts
@@ -20,23 +20,25 @@ struct Setting: Equatable, Sendable {
         self.init(.status, "\(Self.name(word))=\(isImported ? "yes" : "no")")
     }
 
-    /// A heading or a status as an option can have it. Punctuation is not compared, and `,` and `=` would end it.
+    /// Makes a heading or a status usable in an option's value by removing the separators `,` and `=`. It still
+    /// matches, because comparisons ignore punctuation.
     static func name(_ text: String) -> String { String(text.map { ",=".contains($0) ? " " : $0 }).cleaned }
 
-    /// As it is typed into a shell.
+    /// The option and its value, quoted for a shell.
     var shellArguments: String {
         // A value that begins with a dash would be taken for an option.
         "--\(option.rawValue)\(value.first == "-" ? "=" : " ")\(value.shellWord)"
     }
 }
 
-/// An answer to a question, and the options that give it.
+/// A possible answer to a question, with the equivalent command-line options.
 struct Choice: Equatable, Sendable {
     let label: String
     var settings: [Setting]
-    /// What the user has to add to the last option's value, such as `VALUE`; nil if it is complete.
+    /// The placeholder for text that the user must append to the last option, such as `VALUE`; nil if the option is
+    /// complete.
     var placeholder: String?
-    /// Whether the message of a script names it. A terminal offers all choices.
+    /// Whether the error message of a non-interactive import lists this choice. A terminal offers all choices.
     var isLikely = true
 
     init(_ label: String, _ settings: Setting..., placeholder: String? = nil) {
@@ -45,7 +47,7 @@ struct Choice: Equatable, Sendable {
         self.placeholder = placeholder
     }
 
-    /// The options with what the user has typed into the blank.
+    /// The options, with the placeholder replaced by `text`.
     func settings(filledWith text: String) -> [Setting] {
         var settings = settings
         if placeholder != nil { settings[settings.count - 1].value += text }
@@ -53,13 +55,15 @@ struct Choice: Equatable, Sendable {
     }
 }
 
-/// Something that is open about a list. A terminal asks it, and a script's message names the options that answer it.
+/// An ambiguity in a list that the user must resolve. On a terminal the question is asked. In a script, the error
+/// message lists the options that answer it.
 struct Question: Equatable, Sendable {
     let text: String
     let choices: [Choice]
-    /// Whether a script sends nothing while it is open. Otherwise it is a note, or a problem of single rows.
+    /// Whether a non-interactive import fails while the question is unanswered. Otherwise the import continues, and
+    /// reports a note or the affected rows.
     var isBlocking: Bool
-    /// Goes on after the text in a script's message, in place of the choices that are not likely.
+    /// Appended to ``text`` in an error message, as a substitute for the unlikely choices that the message omits.
     var hint = ""
 
     init(_ text: String, _ choices: [Choice], isBlocking: Bool = true) {

@@ -1,12 +1,12 @@
 import CarameloContract
 
-/// Reads CSV. The separator is the one that yields the most known headings, or else the most columns.
+/// Reads CSV, and detects its separator: the character that yields the most known headings, or else the most columns.
 struct CSVRows: TextFormat {
     private static let separators = ",;\t|".utf8
 
     let notes: [String] = []
     private let rules: ListRules
-    /// The text until the separator is certain.
+    /// The start of the text, buffered until the separator is known.
     private var start: [UInt8] = []
     private var scanner: CSVScanner?
 
@@ -28,12 +28,12 @@ struct CSVRows: TextFormat {
         return SheetRows(rows: best.rows, isLast: isLast)
     }
 
-    /// Scans the start with each separator.
+    /// Parses the buffered text with each possible separator.
     private func candidates(isLast: Bool) -> [(scanner: CSVScanner, rows: [TableRow], fit: HeaderFit)] {
         var text = start
         var separators = Array(Self.separators)
         var line = 1
-        // A first line such as `sep=;`, which Excel writes and reads.
+        // Excel writes and reads a first line such as `sep=;`, which names the separator.
         if text.count >= 6, text[5] == UInt8(ascii: "\n"), text[..<4].elementsEqual("sep=".utf8) {
             separators = [text[4]]
             text = Array(text[6...])

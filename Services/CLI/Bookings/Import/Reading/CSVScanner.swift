@@ -2,15 +2,16 @@ import CarameloContract
 
 /// Parses CSV by RFC 4180, but allows blanks beside quotes.
 ///
-/// After a malformed row it resumes at the next line. The usual cause is a stray quote, which would otherwise swallow
-/// everything up to the next quote.
+/// After a malformed row, the scanner resumes at the next line. The usual cause is a stray quote, which would otherwise
+/// swallow everything up to the next quote.
 struct CSVScanner {
     private enum State {
-        /// Before the value of a cell, or in a value without quotes.
+        /// `start` is before the value of a cell, and `plain` is inside an unquoted value.
         case start, plain
-        /// Inside quotes; right after a quote, which may be half of an escaped one; after the closing quote.
+        /// `quoted` is inside quotes. `quote` follows a quote that may be the first half of an escaped quote. `closed`
+        /// follows the closing quote.
         case quoted, quote, closed
-        /// In the rest of a line that can't be read.
+        /// Skips the rest of a malformed line.
         case skipping
     }
 
@@ -30,7 +31,7 @@ struct CSVScanner {
         self.line = line
     }
 
-    /// The rows that are complete now, without empty lines. Lines end with `\n`.
+    /// Parses the next bytes, and returns the completed rows without empty lines. Lines must end with `\n`.
     mutating func take(_ bytes: [UInt8], isLast: Bool) -> [TableRow] {
         var rows: [TableRow] = []
         for byte in bytes { add(byte, to: &rows) }
@@ -82,7 +83,7 @@ struct CSVScanner {
         cell = []
         state = .start
         guard end == Self.newline else { return }
-        // Chats put tables between lines of ```.
+        // Skip the Markdown code fences around a table that was copied from a chat.
         if cells != [""], cells != ["```"] { rows.append(TableRow(line: line, cells: cells)) }
         line += row.count { $0 == Self.newline }
         row = []

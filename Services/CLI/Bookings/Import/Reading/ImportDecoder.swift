@@ -35,7 +35,7 @@ struct ImportDecoder {
         return withPlainLineEnds(bytes)
     }
 
-    /// Looks for a byte order mark and for UTF-16.
+    /// Detects a byte order mark, or UTF-16 without a mark.
     private mutating func start(_ bytes: inout [UInt8]) throws(ImportFailure) {
         isAtStart = false
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) {
@@ -60,7 +60,7 @@ struct ImportDecoder {
     private mutating func detectEncoding(_ bytes: inout [UInt8], isLast: Bool) throws(ImportFailure) {
         guard let first = bytes.firstIndex(where: { $0 >= 0x80 }) else { return }
         let others = String(decoding: bytes[first...], as: UTF8.self).unicodeScalars.filter { !$0.isASCII }
-        // A replacement character that stands in the file is valid UTF-8.
+        // A replacement character in the file itself is valid UTF-8, and does not count as a decoding error.
         let written = bytes.indices.count { bytes[$0] == 0xEF && bytes[$0...].starts(with: [0xEF, 0xBF, 0xBD]) }
         let mistakes = others.count { $0 == "\u{FFFD}" } - written
         let characters = others.count - mistakes
@@ -70,7 +70,7 @@ struct ImportDecoder {
             rest = Array(bytes[end...])
             bytes.removeSubrange(end...)
         } else if characters >= mistakes {
-            // Single rows with other bytes are refused later.
+            // The rows that contain invalid bytes are refused later, individually.
             encoding = .utf8
         } else {
             let legacy = try LegacyEncoding(of: bytes)

@@ -4,17 +4,17 @@ import Glibc
 
 /// Reads a file piece by piece, or standard input for `-`.
 ///
-/// A list is read several times: it is judged before its first row is sent. What comes from a pipe is kept in memory
-/// for that, until ``stopBuffering()``.
+/// A list is read in several passes, because its columns are inferred before the first row is sent. Input from a pipe
+/// is therefore buffered in memory until ``stopBuffering()`` is called.
 ///
-/// It is `Sendable` only to be handed to the task that reads it.
+/// The class is not thread-safe. It is `Sendable` only so that it can be passed to the task that reads the file.
 final class ImportFile: @unchecked Sendable {
     /// About ten million rows of text. The limit for workbooks is several times the size of a full sheet.
     static let maxTextSize = 2 << 30
     static let maxWorkbookSize = 512 << 20
 
     private static let pieceSize = 64 * 1024
-    /// How much of a pipe is judged in advance, and how long that may wait for its writer.
+    /// The limits for the first pass over a pipe: the number of bytes, and the total time spent waiting for the writer.
     private static let previewSize = 16 << 20
     private static let previewWait = Duration.seconds(2)
     private static let pollInterval = Duration.milliseconds(10)
@@ -25,23 +25,25 @@ final class ImportFile: @unchecked Sendable {
     private let descriptor: Int32
     private let size: Int?
     private var offset = 0
-    /// How much was read, from 0 to 1; nil where the size is not known, as in a pipe.
+    /// The fraction of the file that has been read; nil if the file's size is unknown, as in a pipe.
     var fractionRead: Double? { size.map { $0 == 0 ? 1 : min(1, Double(offset) / Double($0)) } }
-    /// Where a regular file began: standard input may have been read in part.
+    /// The initial offset of a regular file. It may be nonzero if standard input has already been read in part.
     private let startOffset: Int
-    /// The pieces that ``next()`` returns before it reads on, the next one last.
+    /// The pieces that ``next()`` returns before it reads from the file again, in reverse order.
     private var replayPieces: [[UInt8]] = []
-    /// All that has come from a pipe; nil for a regular file, and once it is not needed any more.
+    /// All pieces read from a pipe; nil for a regular file, and during the last pass.
     private var pipeBuffer: [[UInt8]]?
     private var waited = Duration.zero
-    /// Prints a line with notes about the file.
+    /// Writes a line of notes. Tests replace it to suppress the output.
     var writeNoteLine: (String) -> Void = { Output.error.line($0) }
 
-    /// Whether enough of a pipe was seen to judge it. Its writer may never end.
+    /// Whether the first pass over a pipe has reached a limit. The pass can't wait for the end, because the writer may
+    /// never close the pipe.
     var isPreviewComplete: Bool { size == nil && (offset >= Self.previewSize || waited >= Self.previewWait) }
 
-    /// - Parameter report: the file of `--report`, which is checked before any question is asked.
-    /// - Throws: status 66 when it can't be opened, and 64 or 73 for the report.
+    /// - Parameter report: the path of `--report`. It is checked here, so that an error appears before any question is
+    ///   asked.
+    /// - Throws: status 66 if the file can't be opened, and 64 or 73 if the report can't be written.
     init(_ path: String, report: String? = nil) throws(ImportFailure) {
         name = path == "-" ? "standard input" : path
         descriptor = path == "-" ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
@@ -66,12 +68,12 @@ final class ImportFile: @unchecked Sendable {
     /// Prints notes about the file in one line.
     func printNotes(_ notes: [String]) {
         guard !notes.isEmpty else { return }
-        // A progress bar may be in this line.
+        // Erase the progress bar, which may be on the current line.
         let start = Output.error.isTerminal ? "\r\u{1b}[K" : ""
         writeNoteLine("\(start)bookings: \(name.printable): \(notes.joined(separator: "; ").printable)")
     }
 
-    /// Goes back to the start.
+    /// Starts a new pass at the beginning of the file.
     func rewind() {
         replayPieces = (pipeBuffer ?? []).reversed()
         guard size != nil else { return }
@@ -79,7 +81,7 @@ final class ImportFile: @unchecked Sendable {
         offset = 0
     }
 
-    /// Declares the current reading to be the last one.
+    /// Stops buffering a pipe. The current pass must be the last.
     func stopBuffering() { pipeBuffer = nil }
 
     /// The first bytes, at least four if the file has them. ``next()`` returns them again.
@@ -94,8 +96,9 @@ final class ImportFile: @unchecked Sendable {
         return start
     }
 
-    /// The next piece; an empty one is the end. It is nil while a pipe that has shown enough stays silent.
-    /// - Throws: status 66 when it can't be read, 65 when it is too large.
+    /// Returns the next piece, or an empty piece at the end of the file. Returns nil if a pipe is idle and
+    /// ``isPreviewComplete`` is true, so that the caller can end its first pass.
+    /// - Throws: status 66 if the file can't be read, and 65 if it is too large.
     func next() async throws(ImportFailure) -> [UInt8]? {
         if let piece = replayPieces.popLast() { return piece }
         // read() would block one of the few threads that run all tasks.

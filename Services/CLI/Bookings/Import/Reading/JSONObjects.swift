@@ -1,34 +1,34 @@
 /// Splits JSON into the texts of its objects: by lines, or by braces where an object may span several lines.
 struct JSONObjects {
     struct Text {
-        /// The number of its first line.
+        /// The number of the object's first line.
         var line = 1
         var bytes: [UInt8] = []
-        /// Whether it was too long, and its end was dropped.
+        /// Whether the object exceeded the size limit and was truncated.
         var isCut = false
     }
 
     private let isByLine: Bool
     private let maxSize: Int
-    /// The size at which the current object is cut.
+    /// The size at which the current object is truncated.
     private var limit: Int
     private var line = 1
     private var current = Text()
-    /// The open braces of the current object.
+    /// The number of unclosed braces in the current object.
     private var depth = 0
     private var isInString = false
     private var isEscaped = false
 
     /// - Parameters:
-    ///   - firstSize: the most bytes that are kept of the first object.
-    ///   - maxSize: the same for the others.
+    ///   - firstSize: the size limit of the first object, in bytes.
+    ///   - maxSize: the size limit of all other objects.
     init(isByLine: Bool, firstSize: Int, maxSize: Int) {
         self.isByLine = isByLine
         self.maxSize = maxSize
         limit = firstSize
     }
 
-    /// Returns the completed objects. At the end of the file it also returns an incomplete one.
+    /// Returns the completed objects. At the end of the file, an incomplete object is returned too.
     mutating func take(_ text: [UInt8], isLast: Bool) throws(ImportFailure) -> [Text] {
         var objects: [Text] = []
         if isByLine { splitLines(text, into: &objects) } else { try splitBraces(text, into: &objects) }
@@ -68,7 +68,7 @@ struct JSONObjects {
 
     private mutating func end(_ objects: inout [Text]) {
         defer { current = Text() }
-        // Chats put JSON between lines of ```.
+        // Skip blank lines, and the Markdown code fences around JSON that was copied from a chat.
         guard current.bytes.contains(where: { $0 > 0x20 }), !current.bytes.starts(with: "```".utf8) else { return }
         objects.append(current)
         limit = maxSize

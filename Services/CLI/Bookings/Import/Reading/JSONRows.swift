@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// Reads JSON lines, a list of objects, or an object that wraps such a list. Each name of a member is a column.
+/// Reads JSON Lines, an array of objects, or an object that wraps such an array. Each key becomes a column.
 struct JSONRows: TextFormat {
     /// The first object may wrap the whole list, and is then kept in memory.
     private static let maxWrapperSize = 32 << 20
@@ -42,13 +42,14 @@ struct JSONRows: TextFormat {
         }
     }
 
-    /// Whether a text is a list, or its first object goes on in the next line.
+    /// Whether the text is an array, or its first object continues on the next line. Otherwise the text is JSON Lines.
     private static func spansLines(_ text: [UInt8]) -> Bool {
         let start = text.drop { $0 <= 0x20 }
         guard start.first == UInt8(ascii: "{") else { return start.first == UInt8(ascii: "[") }
         guard let end = start.firstIndex(of: UInt8(ascii: "\n")), let last = start[..<end].last(where: { $0 > 0x20 })
         else { return false }
-        // A first line that was cut after a comma is followed by the next object.
+        // If a line ends with a comma and the next line starts an object, the first line is a truncated JSON Lines
+        // record.
         let isCut = last == UInt8(ascii: ",") && start[end...].dropFirst().first == UInt8(ascii: "{")
         return "{[,:".utf8.contains(last) && !isCut
     }

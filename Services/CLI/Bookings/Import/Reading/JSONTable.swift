@@ -11,7 +11,7 @@ struct JSONTable {
     private(set) var notes: [String] = []
     private var columns: [String: Int] = [:]
     private let rules: ListRules
-    /// The fields that the names of members stand for.
+    /// A cache of the field that each key denotes.
     private var fields: [String: ImportField?] = [:]
 
     init(_ rules: ListRules) { self.rules = rules }
@@ -22,9 +22,10 @@ struct JSONTable {
         return row
     }
 
-    /// The rows of the lists in an object such as `{"data": […]}`; nil if the object is a row itself.
+    /// Returns the rows of the arrays in a wrapper object such as `{"data": […]}`; nil if the object is itself a row.
     ///
-    /// The texts around a list, such as its flight, belong to each of its rows. The numbers there count or sum them.
+    /// The wrapper's strings, such as a flight id, are added to each row. Its numbers are ignored, because they are
+    /// usually counts or totals.
     mutating func rows(wrappedIn object: JSON.Object, _ text: JSONObjects.Text) -> [TableRow]? {
         guard text.bytes.contains(UInt8(ascii: "[")) else { return nil }
         let members = Self.members(of: object)
@@ -41,7 +42,7 @@ struct JSONTable {
         for list in lists {
             for element in list.value.array ?? [] {
                 var row = row(element, line: lines.line(at: element.spelling.startIndex), around: around)
-                // The name tells `passengers` from `cancelled`.
+                // With several arrays, the key acts as a status, which distinguishes `passengers` from `cancelled`.
                 if lists.count > 1 { set("list status", to: list.name, in: &row) }
                 rows.append(row)
             }
@@ -117,7 +118,7 @@ struct JSONTable {
     }
 }
 
-/// Finds the lines of growing offsets in a text.
+/// Converts byte offsets in a text to line numbers. The offsets must be requested in ascending order.
 private struct LineCounter {
     private let bytes: [UInt8]
     private var offset = 0

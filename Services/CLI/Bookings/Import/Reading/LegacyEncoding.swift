@@ -1,4 +1,4 @@
-/// Tells the encodings apart in which Excel saves CSV: Windows-1252, and Mac Roman on a Mac.
+/// Detects which of Excel's two legacy encodings a CSV file has: Windows-1252 or Mac Roman.
 enum LegacyEncoding {
     case windows, mac
 
@@ -10,10 +10,11 @@ enum LegacyEncoding {
     private static let apostrophe: UInt8 = 0x92
 
     /// - Parameter bytes: a text that is not UTF-8.
-    /// - Throws: if it is in neither encoding, or may be in both.
+    /// - Throws: if the text fits neither encoding, or fits both.
     init(of bytes: [UInt8]) throws(ImportFailure) {
         if !bytes.contains(where: { $0 >= 0xC0 }) {
-            // In Windows-1252 the Mac's á, é, ñ, ó and ú are symbols that never precede a lower-case letter.
+            // The bytes of á, é, ñ, ó and ú in Mac Roman are symbols in Windows-1252, where they don't precede a
+            // lower-case letter.
             let letters: Set<UInt8> = [0x87, 0x8E, 0x96, 0x97, 0x9C]
             let hasLetters = zip(bytes, bytes.dropFirst()).contains { letters.contains($0) && $1.isLowercase }
             let words = bytes.split { !$0.isASCIILetter && $0 != Self.apostrophe }
@@ -33,21 +34,23 @@ enum LegacyEncoding {
         self = .windows
     }
 
-    /// The encoding in which a word with the byte 0x92 makes sense; nil if it does in both.
+    /// Returns the encoding in which a word with the byte 0x92 is plausible; nil if it is plausible in both.
     private static func vote(of word: ArraySlice<UInt8>, in bytes: [UInt8]) -> LegacyEncoding? {
         guard let index = word.firstIndex(of: apostrophe) else { return nil }
         let before = String(decoding: word[..<index], as: UTF8.self)
         let after = String(decoding: word[(index + 1)...], as: UTF8.self)
-        // `O’Brien`, or a quotation mark.
+        // Before an upper-case letter or at the edge of a word, the byte is an apostrophe (`O’Brien`) or a quotation
+        // mark.
         guard after.first?.isLowercase == true, !before.isEmpty else { return .windows }
         if ["t", "d", "m", "ll", "re", "ve"].contains(after) { return .windows }
-        // `the client’s` and `Ana’s bag`; but a last word may be `Solís`.
+        // `the client’s` and `Ana’s bag` are possessives, but a capitalized last word may be `Solís`.
         if after == "s" {
             return before.first?.isLowercase == true || bytes[word.endIndex...].first == 0x20 ? .windows : nil
         }
         switch before.lowercased() {
         case "o": return .windows
-        // `Díaz` and `Lía`, but `D’angelo`. Both precede a vowel.
+        // In both `Díaz` and `D’angelo`, the byte precedes a vowel. Only a short word or a following consonant proves
+        // í.
         case "d", "l": return after.count <= 2 || !"aeiouh".contains(after.prefix(1)) ? .mac : nil
         case "dell", "dall", "sant": return nil
         default: return .mac
@@ -62,8 +65,8 @@ enum LegacyEncoding {
         return Question("the encoding may be Windows-1252 or Mac Roman", choices)
     }
 
-    /// Whether it looks like Western European text in Windows-1252: no punctuation between letters, and never three
-    /// characters in a row that are not ASCII, as in Cyrillic or Chinese.
+    /// Whether the bytes look like Western European text in Windows-1252. Such text has no symbol between two letters,
+    /// and never three consecutive non-ASCII characters, as Cyrillic or Chinese has.
     private static func isWestern(_ bytes: [UInt8]) -> Bool {
         var run = 0
         for (index, byte) in bytes.enumerated() {

@@ -1,11 +1,11 @@
 extension String {
-    /// The characters of Windows-1252 from 0x80 to 0x9F. The other bytes have the numbers of their characters.
+    /// The characters of Windows-1252 from 0x80 to 0x9F. Every other byte equals its Unicode code point.
     private static let windowsCharacters = Array(
         "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ".unicodeScalars)
 
     /// The text as it was before a program read its UTF-8 as Windows-1252: `MartÃ­n` is `Martín`.
     ///
-    /// Other texts stay as they are, since their bytes in Windows-1252 are no valid UTF-8.
+    /// Other text is returned unchanged, because its bytes in Windows-1252 are not valid UTF-8.
     var repaired: String {
         guard mayBeGarbled else { return self }
         var bytes: [UInt8] = []
@@ -18,7 +18,8 @@ extension String {
         return String(validating: bytes, as: UTF8.self)?.repaired ?? self
     }
 
-    /// Whether it has Â, Ã, Ä, Å or â, with which the Latin letters and the punctuation then begin.
+    /// Whether the text contains Â, Ã, Ä, Å or â. Garbled Latin letters and punctuation begin with one of these
+    /// characters.
     private var mayBeGarbled: Bool {
         var last: UInt8 = 0
         for byte in utf8 {

@@ -1,14 +1,14 @@
 import ArgumentParser
 
-/// Reads a file of some format as rows of cells.
+/// A reader that turns one file format into rows of cells.
 protocol RowSource: AnyObject {
-    /// What had to be guessed, for the user to check.
+    /// Notes on what the reader has guessed, for the user to check.
     var notes: [String] { get }
-    /// How much was read, from 0 to 1; nil where the size is not known.
+    /// The fraction of the file that has been read; nil if the file's size is unknown.
     var fractionRead: Double? { get }
     /// The separator for `--report`.
     var separator: UInt8 { get }
-    /// The next rows, which may be none yet; nil at the end.
+    /// Returns the next batch of rows, which may be empty; nil at the end of the file.
     func next() async throws(ImportFailure) -> SheetRows?
 }
 
@@ -16,7 +16,7 @@ enum FileFormat: String, ExpressibleByArgument, CaseIterable { case csv, jsonl, 
 
 extension ImportFile {
     /// Detects the format, and begins to read the file from its start.
-    /// - Throws: status 65 for a file of another kind.
+    /// - Throws: status 65 if the file is empty or has an unsupported format.
     func rows(_ rules: ListRules) async throws(ImportFailure) -> any RowSource {
         rewind()
         let start = try await peek()
@@ -32,7 +32,7 @@ extension ImportFile {
         return TextRows(self, decoder, isJSON ? JSONRows(rules, start: text) : CSVRows(rules))
     }
 
-    /// Why a file of another kind can't be read, by its first bytes.
+    /// Returns an error message if the first bytes identify an unsupported format.
     private static func unsupportedFormat(_ start: [UInt8]) -> String? {
         let kinds: [([UInt8], String)] = [
             (
@@ -45,7 +45,7 @@ extension ImportFile {
         return kinds.first { start.starts(with: $0.0) }?.1
     }
 
-    /// Whether a text is JSON and not CSV: by its first character, else by the file's name.
+    /// Distinguishes JSON from CSV by the first character, or else by the file name's extension.
     private func isJSON(_ text: [UInt8]) throws(ImportFailure) -> Bool {
         switch text.first(where: { $0 > 0x20 }) {
         case UInt8(ascii: "{"), UInt8(ascii: "["): return true

@@ -1,13 +1,13 @@
 import CarameloWorkbook
 
-/// The headings of a table, and what stands above them.
+/// The header row of a table, and the titles above it.
 struct TableHeader: Sendable, Equatable {
     /// The headings must be within this many rows.
     static let maxSearchedRows = 20
 
-    /// Nil in a text file.
+    /// The name of the sheet; nil for a text file.
     let sheet: String?
-    /// The row of the headings; nil in JSON, where each value has its name.
+    /// The header row; nil for JSON, where the keys are the headings.
     let row: TableRow?
     let names: [String]
     var titles: [TableRow] = []
@@ -15,7 +15,7 @@ struct TableHeader: Sendable, Equatable {
     var isJSON: Bool { row == nil }
 }
 
-/// Some rows of a table, with their headings.
+/// A batch of rows of a table, with the table's header.
 struct TableRows {
     let header: TableHeader
     let rows: [TableRow]
@@ -23,12 +23,12 @@ struct TableRows {
     let isLast: Bool
 }
 
-/// Finds the headings of each sheet, and returns the rows below them without blank ones.
+/// Finds the header row of each sheet, and returns the non-blank rows below it.
 struct TableReader {
     let source: any RowSource
     private let rules: ListRules
     private var header: TableHeader?
-    /// The rows before the headings are found.
+    /// The rows that are buffered until the header is found.
     private var start: [TableRow] = []
 
     init(_ file: ImportFile, _ rules: ListRules) async throws(ImportFailure) {
@@ -36,7 +36,7 @@ struct TableReader {
         self.rules = rules
     }
 
-    /// The next rows, which may be none yet; nil at the end.
+    /// Returns the next batch of rows, which may be empty; nil at the end of the file.
     mutating func next() async throws(ImportFailure) -> TableRows? {
         while let found = try await source.next() {
             if let names = found.names {
@@ -53,14 +53,15 @@ struct TableReader {
         return nil
     }
 
-    /// Takes the first row that names all required fields. If there is none, it takes the one that comes closest.
+    /// Selects the first row that names all required fields as the header, or else the best candidate.
     private mutating func findHeader(of sheet: String?, isLast: Bool) {
         let fits = start.prefix(TableHeader.maxSearchedRows).map { HeaderFit($0.cells, rules) }
         let complete = fits.firstIndex { $0.isComplete && $0.hasExportedNames } ?? fits.firstIndex(where: \.isComplete)
         guard complete != nil || isLast || fits.count == TableHeader.maxSearchedRows,
             var index = complete ?? fits.indices.max(by: { fits[$0] < fits[$1] })
         else { return }
-        // Headings of two rows: the lower one has the merged cells of the upper one, and the finer headings.
+        // If the header spans two rows, use the lower row. It has the more specific headings, and inherits the merged
+        // cells of the upper row.
         if index + 1 < fits.count, fits[index + 1].isComplete,
             start[index + 1].formats.values.contains(where: \.isMerged)
         {

@@ -5,27 +5,28 @@ struct TableRow: Sendable, Equatable {
     /// The type of a value in JSON.
     enum Literal: Sendable { case integer, decimal, flag, list }
 
-    /// The number of its first line, from 1 on.
+    /// The number of the row's first line, starting at 1.
     let line: Int
     var cells: [String]
-    /// Why it can't be read; nil when it can.
+    /// The reason why the row can't be parsed; nil for a valid row.
     var problem: String?
     /// The formats of a workbook's cells, by column. Plain cells have none.
     var formats: [Int: Workbook.Format] = [:]
-    /// The values of JSON that are no texts, by column.
+    /// The types of the JSON values that are not strings, by column.
     var literals: [Int: Literal] = [:]
 
     /// Whether all cells are empty or blank.
     var isBlank: Bool { problem == nil && cells.allSatisfy(\.cleaned.isEmpty) }
 
-    /// The text of a cell without needless blanks; empty for a placeholder such as `N/A`.
+    /// The cleaned text of a cell; empty for a placeholder such as `N/A`.
     subscript(column: Int) -> String {
         guard column < cells.count else { return "" }
         let text = cells[column].repaired.cleaned
         return text.isPlaceholder ? "" : text
     }
 
-    /// Whether a cell is a text of digits other than zero. Many programs write large integers as texts in JSON.
+    /// Whether a cell is a string that contains a nonzero integer. Many programs write large integers as strings in
+    /// JSON.
     func hasIntegerText(at column: Int) -> Bool {
         let digits = cells[column].utf8.drop { " +-".utf8.contains($0) }.reversed().drop { $0 == UInt8(ascii: " ") }
         return literals[column] == nil && digits.allSatisfy("0123456789".utf8.contains)
@@ -35,13 +36,13 @@ struct TableRow: Sendable, Equatable {
     /// The cells that are not empty, for messages.
     var text: String { cells.map(\.repaired.cleaned).filter { !$0.isEmpty }.joined(separator: " ") }
 
-    /// The column of the only cell that is filled, as in a title.
+    /// The column of the only non-empty cell, as in a title; nil if the row has none or several.
     var loneColumn: Int? {
         guard let first = cells.firstIndex(where: { !$0.isEmpty }) else { return nil }
         return cells[(first + 1)...].allSatisfy(\.cleaned.isEmpty) ? first : nil
     }
 
-    /// Whether it begins like a row of totals.
+    /// Whether the first non-empty cell has the word "total" or "subtotal" among its first two words.
     var beginsWithTotal: Bool {
         guard let first = cells.first(where: { !$0.isEmpty }), let initial = first.utf8.first, first.utf8.count < 30,
             "TtSsGg".utf8.contains(initial), first.utf8.contains(where: { $0 | 0x20 == UInt8(ascii: "t") })
@@ -50,10 +51,10 @@ struct TableRow: Sendable, Equatable {
     }
 }
 
-/// Some rows of one sheet. A text file is one sheet without a name.
+/// A batch of rows of one sheet. A text file counts as one sheet without a name.
 struct SheetRows {
     var sheet: String?
-    /// The names of the members that JSON has had so far; nil where a row has the headings.
+    /// The JSON keys seen so far; nil for formats that have a header row.
     var names: [String]?
     var rows: [TableRow] = []
     /// Whether no rows of this sheet follow.

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Converts into UTF-8 with glibc's iconv.
+/// Converts text from another encoding to UTF-8, using glibc's iconv.
 final class TextConverter {
     private let handle: iconv_t
 
@@ -11,8 +11,8 @@ final class TextConverter {
 
     deinit { iconv_close(handle) }
 
-    /// - Returns: the text, and how many bytes at the end belong to an incomplete character. What can't be converted
-    ///   becomes a byte that is not UTF-8, so that its row is refused.
+    /// - Returns: the converted text, and the number of trailing input bytes that belong to an incomplete character. An
+    ///   invalid input byte becomes 0xFF, which is not valid UTF-8, so that its row is refused later.
     func convert(_ bytes: ArraySlice<UInt8>, isLast: Bool) -> (utf8: [UInt8], left: Int) {
         var result = [UInt8]()
         var input = Array(bytes)
@@ -33,7 +33,7 @@ final class TextConverter {
             result += part
             let endsInsideCharacter = status == Int(EINVAL) && !isLast
             if status == 0 || endsInsideCharacter { break }
-            // Go on after the byte that can't be converted.
+            // Skip the byte that can't be converted.
             result.append(0xFF)
             left -= 1
         }

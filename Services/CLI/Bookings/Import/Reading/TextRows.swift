@@ -1,16 +1,16 @@
 /// Parses a text into rows incrementally.
 protocol TextFormat {
-    /// What the user should check.
+    /// Notes on what the parser has guessed, for the user to check.
     var notes: [String] { get }
     var separator: UInt8 { get }
-    /// The rows that are complete now.
+    /// Parses the next piece of text, and returns the completed rows.
     /// - Parameters:
-    ///   - bytes: the next piece, its lines ended by `\n`.
+    ///   - bytes: the next piece in UTF-8, with `\n` as the line ending.
     ///   - isLast: whether nothing follows.
     mutating func take(_ bytes: [UInt8], isLast: Bool) throws(ImportFailure) -> SheetRows
 }
 
-/// The rows of a text file: decodes it, and parses it in its format.
+/// Reads the rows of a text file by decoding it and passing the text to a CSV or JSON parser.
 final class TextRows: RowSource {
     private let file: ImportFile
     private var decoder: ImportDecoder

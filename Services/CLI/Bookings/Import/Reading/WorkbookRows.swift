@@ -1,11 +1,11 @@
 import CarameloWorkbook
 
-/// A sheet that is not read.
+/// A sheet of the workbook that is not imported. It is reported, in case the user has overlooked it.
 struct SkippedSheet: Sendable, Equatable {
     let name: String
-    /// How many rows it has: below its headings if it is a list.
+    /// The number of rows, not counting a header and the titles above it.
     let rows: Int
-    /// Whether it is visible and has the headings of a list.
+    /// Whether the sheet is visible and has a plausible header, so that it could be imported too.
     let isList: Bool
     /// See ``HeaderFit/hasExportedNames``.
     var hasExportedNames = false
@@ -13,7 +13,7 @@ struct SkippedSheet: Sendable, Equatable {
     var sentence: String { "the sheet \(name.shown) with \(rows.counted("row")) is left out" }
 }
 
-/// The rows of a workbook's chosen sheets, one sheet after the other.
+/// Reads the rows of a workbook's selected sheets, one sheet after another.
 final class WorkbookRows: RowSource {
     private let workbook: Workbook
     private let rules: ListRules
@@ -49,7 +49,8 @@ final class WorkbookRows: RowSource {
         return SheetRows(sheet: sheet, rows: rows.map(TableRow.init), isLast: rows.isEmpty)
     }
 
-    /// Counts the rows of the other sheets, and leaves out empty ones. Nothing else can be read afterwards.
+    /// Returns the non-empty sheets that are not selected. ``next()`` must not be called afterwards, because this
+    /// method opens those sheets.
     func skippedSheets() throws(ImportFailure) -> [SkippedSheet] {
         var sheets: [SkippedSheet] = []
         for name in workbook.visibleSheets + workbook.hiddenSheets where !chosen.contains(name) {

@@ -1,11 +1,12 @@
 import CarameloContract
 
-/// What to do about a row that was not booked.
+/// The advice that the report gives for a row that was not booked.
 enum ImportAdvice {
     static let again = "import the same file again to see the outcome"
     static let duplicate = "nothing if this is the same booking; otherwise import with --doubles"
     static let correct = "correct the problem named in the column reason"
-    /// For a problem that the report's columns can't show. The row stays a problem while the report has this text.
+    /// The advice for a problem that the report's columns can't show. When the report is imported, a row remains a
+    /// problem as long as it has this text.
     static let decide = "correct it in the list; or correct it here, and empty this cell"
     static let anotherID = "if this is a different booking, give the row its own request_id"
 

@@ -3,8 +3,10 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// What an import would send: the count and the sum, and the rows that it would not send.
+/// Summarizes an import before the user confirms it: the number of rows to send, their total price, and the rows that
+/// would not be sent.
 struct ImportEstimate {
+    /// The values that determine a price. Rows with equal values share one quote.
     private struct Trip: Hashable {
         let destination: String
         let hasPet: Bool
@@ -31,8 +33,8 @@ struct ImportEstimate {
         }
     }
 
-    /// Shows it on the terminal.
-    /// - Returns: how many rows can be sent.
+    /// Prints the summary to standard error.
+    /// - Returns: the number of rows that can be sent.
     func show(_ client: BookingClient?, timeout: Duration) async -> Int {
         let output = Output.error
         let tally = await state.tally

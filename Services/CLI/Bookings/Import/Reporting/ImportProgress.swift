@@ -1,18 +1,19 @@
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Shows how far an import is: in one line on a terminal, else in a new line now and then.
+/// Shows the progress of an import. A terminal gets one line that is updated in place, and a log gets an occasional new
+/// line.
 struct ImportProgress {
     private let output = Output.error
     private var lastStep = -1
 
-    /// Whether a person looks at it.
+    /// Whether the progress goes to a terminal.
     var isLive: Bool { output.isTerminal }
 
-    /// - Parameter read: how much of the file was read, from 0 to 1; nil where its size is not known.
+    /// - Parameter fractionRead: the fraction of the file that has been read; nil if the file's size is unknown.
     mutating func show(_ tally: ImportTally, fractionRead: Double?, isWaiting: Bool) {
         let handled = isWaiting ? tally.handled : tally.handled + tally.sent
-        // Rows are only done when they have an outcome.
+        // Reading runs ahead of the outcomes, so the fraction is scaled by the proportion of rows that are finished.
         let fractionDone = fractionRead.map {
             $0 * (tally.rows == 0 ? 1 : min(1, Double(handled) / Double(tally.rows)))
         }

@@ -1,13 +1,13 @@
 import CarameloCommandLine
 import CarameloContract
 
-/// Reports on single rows. With `--json` it prints an object for each; otherwise it lists the first few of each kind at
-/// the end. The `--report` file gets all rows.
+/// Reports the result of each row. With `--json` it prints one object per row; otherwise it lists the first rows of
+/// each kind at the end. The `--report` file receives all rows.
 struct ImportReport: Sendable {
     /// One row, as `--json` prints it.
     private struct Row: Encodable {
         var line: Int
-        /// Only where several sheets are read.
+        /// Set only if several sheets are read.
         var sheet: String?
         var requestID: String?
         /// An outcome (`confirmed`, `rejected`, `cancelled`, `no_outcome`), `refused` for a reused id, or why the row
@@ -91,7 +91,7 @@ struct ImportReport: Sendable {
         ignoredValues.add(row.location, row.ignored.joined(separator: ", "))
     }
 
-    /// Reports a row whose id belongs to another request, which has this outcome.
+    /// Reports a row whose id is already used by a different request. `outcome` belongs to that request.
     mutating func addReused(_ row: ImportRow, _ outcome: BookingOutcome) {
         let isRejected = outcome.status == .rejected
         let advice =
@@ -105,8 +105,8 @@ struct ImportReport: Sendable {
             advice: isRejected ? ImportAdvice.correct : ImportAdvice.anotherID, isRejected: isRejected)
     }
 
-    /// Reports a record or the row of a group that the services refuse.
-    /// - Parameter cause: what explains it better than the reply.
+    /// Reports a past sale or a member of a group that the services have refused.
+    /// - Parameter cause: a more specific explanation, which replaces the reason in the reply.
     mutating func addRefused(_ row: ImportRow, _ reply: CommandReply, because cause: String? = nil) {
         if let cause {
             refusals.add(row.location, cause)
@@ -122,7 +122,7 @@ struct ImportReport: Sendable {
         add(row, "refused", reason, advice: isReused ? ImportAdvice.anotherID : ImportAdvice.correct)
     }
 
-    /// - Parameter isBefore: whether it was decided before this import.
+    /// - Parameter isBefore: whether the request was decided before this import started.
     mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
         var printed = Row(row.location, outcome.requestID, outcome.status.rawValue)
         printed.reason = outcome.rawReason
@@ -147,7 +147,7 @@ struct ImportReport: Sendable {
         }
     }
 
-    /// Why a request was rejected, with the value to correct.
+    /// Describes the reason for a rejection, including the value that needs correction.
     private static func sentence(_ reason: String, _ request: BookingRequest) -> String {
         let sentence = BookingOutcome.Reason.sentence(for: reason)
         if SaleRefusal(rawValue: reason) != nil { return "\(sentence): \((request.flightID ?? "").shown)" }

@@ -4,18 +4,19 @@ import CarameloLanguages
 import CarameloWorkbook
 import Glibc
 
-/// A CSV file with what became of each row, to be corrected in a spreadsheet and imported again.
+/// Writes the CSV file of `--report`, which has the result of each row. The user can correct it in a spreadsheet and
+/// import it again.
 ///
-/// A rejected row gets its retry id, so importing the report requests it again, once. All other rows keep their ids, so
-/// nothing is booked twice.
+/// A rejected row is written with its retry id, so importing the report requests that row again exactly once. All other
+/// rows keep their ids, so nothing is booked twice.
 struct ImportReportFile: Sendable {
-    /// The columns before those of a request. An import ignores them.
+    /// The columns that precede the request's fields. An import does not map them to fields.
     static let columns = ["line", "outcome", "reason", "what_to_do"]
     /// The outcome of possible duplicates. Importing the report skips them again, unless `--doubles` is given.
     static let duplicate = "double"
-    /// The outcome of rows and lines that are no bookings. Importing the report leaves them out again.
+    /// The outcome of rows and other lines that are left out. Importing the report leaves them out again.
     static let leftOut = "left_out"
-    /// Rows are buffered to keep the file's order, up to this many.
+    /// The maximum number of rows that are buffered to preserve the order of the input file.
     private static let maxWaiting = 20_000
 
     private var separator = UInt8(ascii: ",")
@@ -25,12 +26,12 @@ struct ImportReportFile: Sendable {
     nonisolated(unsafe) private let file: UnsafeMutablePointer<FILE>
     private var hasHeader = false
     private var skippedSheets: [SkippedSheet] = []
-    /// The serial number of the next row to write, and the rows after it that are known already.
+    /// The serial number of the next row to write. Later rows whose results arrive first are kept in `waiting`.
     private var next = 0
     private var waiting: [Int: [UInt8]] = [:]
 
     /// - Parameter fields: the columns after ``columns``.
-    /// - Throws: status 73 when it exists or can't be made.
+    /// - Throws: status 73 if the file already exists or can't be created.
     init(_ path: String, fields: [ImportField]) throws(ImportFailure) {
         guard let file = fopen(path, "wxe") else {
             let isThere = errno == EEXIST
@@ -44,7 +45,7 @@ struct ImportReportFile: Sendable {
         self.fields = fields
     }
 
-    /// A report with the fields and the separator of a list.
+    /// Creates a report with the same fields and separator as the input.
     init(_ path: String, of list: InferredList) throws(ImportFailure) {
         let fields = list.rules.fields.filter { field in
             !field.isContact || list.rules.defaults[field] != nil || list.layouts.contains { $0.has(field) }
@@ -65,7 +66,7 @@ struct ImportReportFile: Sendable {
         values[.email] = .text(request.email)
         values[.destination] = .text(request.destination)
         let id = isRejected ? ImportHash.retryID(after: request.requestID) : request.requestID
-        // A row that was not sent may still be changed, and then gets another id.
+        // A row of a dry run gets no generated id, because the user may still edit the row, which changes the id.
         values[.requestID] = .text(outcome == "valid" && !row.hasOwnID ? "" : id)
         values[.hasPet] = .flag(request.hasPet)
         values[.hasPromotion] = .flag(request.hasPromotion)
@@ -132,7 +133,8 @@ struct ImportReportFile: Sendable {
         if fwrite(bytes, 1, bytes.count, file) < bytes.count { fail() }
     }
 
-    /// Removes the incomplete report, which would look complete, and would keep the repeated command from starting.
+    /// Exits after a write error. The incomplete report is removed, because it would look complete and would prevent
+    /// the repeated command from starting.
     private func fail() -> Never {
         let reason = String(cString: strerror(errno))
         unlink(path)

@@ -10,16 +10,16 @@ actor ImportState {
 
     private(set) var tally = ImportTally()
     private var report: ImportReport
-    /// How much of the file was read, from 0 to 1; nil where its size is not known.
+    /// The fraction of the file that has been read; nil if the file's size is unknown.
     private(set) var fractionRead: Double?
     /// Whether outcomes are awaited.
     private let isWaiting: Bool
-    /// Outcomes from before this time belong to an earlier import.
+    /// The start of the import. Older outcomes belong to an earlier import.
     private let start = Timestamp.now
     private var waiting: [String: ImportRow] = [:]
-    /// The request ids to query and when, in insertion order. Some may be settled already.
+    /// The request ids to query and when, in insertion order. Some of them may already have an outcome.
     private var lookups: [(requestID: String, at: ContinuousClock.Instant)] = []
-    /// When the last confirm or outcome came.
+    /// The time of the latest publisher confirm or outcome.
     private(set) var lastProgress = ContinuousClock.now
     /// Whether the wait for outcomes has timed out, and none has arrived since.
     private var isStalled = false
@@ -29,7 +29,7 @@ actor ImportState {
         self.isWaiting = isWaiting
     }
 
-    /// Counts what the list has besides its rows.
+    /// Records the titles and sheets that the list skips.
     func begin(_ list: InferredList) { tally.skippedContent = SkippedContent(list) }
 
     func openReport(_ path: String, of list: InferredList) throws(ImportFailure) {
@@ -81,7 +81,7 @@ actor ImportState {
         report.addDuplicate(row, reason)
     }
 
-    /// Notes the valid rows of a dry run.
+    /// Records the valid rows of a dry run.
     func valid(_ rows: [ImportRow]) {
         tally.valid += rows.count
         tally.validSum += rows.reduce(0) { $0 + ($1.pastSale?.price.total ?? 0) }
@@ -103,12 +103,13 @@ actor ImportState {
         if isWaiting { for row in rows { waiting[row.request.requestID] = row } }
     }
 
-    /// Registers the rows of a group under other ids.
+    /// Replaces the registered rows of a group with the same rows under new ids.
     func replace(_ rows: [ImportRow], by others: [ImportRow]) {
         for row in rows { waiting[row.request.requestID] = nil }
         send(others)
     }
 
+    /// Records that the broker has confirmed the rows, and schedules a query in case no outcome event arrives.
     func confirm(_ rows: [ImportRow]) {
         tally.sent += rows.count
         lastProgress = .now
@@ -119,14 +120,15 @@ actor ImportState {
 
     /// Stops waiting if no outcome has arrived within the timeout, to make room for more rows.
     ///
-    /// The services are unavailable then, but their queues keep the requests. So the remaining rows are sent without
-    /// another timeout for each window.
+    /// The services are probably down, but their queues keep the requests. The remaining rows are therefore sent
+    /// without waiting for another timeout after each window.
     func giveUpIfStalled(_ timeout: Duration) {
         guard isStalled || lastProgress + timeout < .now else { return }
         isStalled = true
         giveUp()
     }
 
+    /// Stops waiting, and reports all waiting rows as having no outcome.
     func giveUp() {
         tally.unanswered += waiting.count
         for row in waiting.values.sorted(by: { $0.location.serial < $1.location.serial }) { report.addUnanswered(row) }
@@ -146,7 +148,7 @@ actor ImportState {
         report.addRefused(row, reply)
     }
 
-    /// Notes the rows of a group that was refused as a whole.
+    /// Records the rows of a group that was refused as a whole.
     func refuse(_ rows: [ImportRow], _ reply: CommandReply, because cause: String? = nil) {
         lastProgress = .now
         for row in rows where waiting.removeValue(forKey: row.request.requestID) != nil || !isWaiting {
@@ -157,7 +159,8 @@ actor ImportState {
 
     // MARK: Outcomes
 
-    /// Settles a row with an outcome from an event or a query. Most events belong to other publishers and are ignored.
+    /// Records the outcome of a waiting row, from an event or a query. Outcomes of other requests, such as the events
+    /// of other publishers, are ignored.
     /// - Parameter requestID: the row's id, if the outcome belongs to a retry of the row.
     func recordOutcome(_ outcome: BookingOutcome, of requestID: String? = nil) {
         guard let row = waiting.removeValue(forKey: requestID ?? outcome.requestID) else { return }
@@ -172,9 +175,9 @@ actor ImportState {
         report.add(row, outcome, before: isBefore)
     }
 
-    /// Notes a row whose id belongs to another request, which has this outcome.
+    /// Records a row whose id is already used by a different request. `outcome` belongs to that request.
     func refuse(_ row: ImportRow, _ outcome: BookingOutcome) {
-        // Earlier releases did not normalise blanks, so their request for the same row may differ.
+        // Earlier releases did not normalize spaces, so their request for the same row may spell the name differently.
         let isSpelledDifferently = outcome.passengerName != row.request.passengerName
         if isSpelledDifferently, row.request.isBooked(in: outcome) { return recordOutcome(outcome) }
         guard waiting.removeValue(forKey: row.request.requestID) != nil else { return }
@@ -183,6 +186,7 @@ actor ImportState {
         report.addReused(row, outcome)
     }
 
+    /// Removes and returns up to `count` waiting rows whose outcome is due to be queried.
     func takeDue(_ count: Int) -> [ImportRow] {
         var rows: [ImportRow] = []
         var taken = 0
@@ -196,19 +200,19 @@ actor ImportState {
         return rows
     }
 
-    /// Looks a row up after a while, unless its outcome comes first.
+    /// Schedules a query for a row's outcome. The query is dropped if the outcome arrives first.
     func lookUpLater(_ row: ImportRow, after wait: Duration = .seconds(2)) {
         guard waiting[row.request.requestID] != nil else { return }
         lookups.append((row.request.requestID, .now + wait))
     }
 
-    /// Completes the report, and prints what people should look at.
+    /// Closes the report file, and prints the rows that need attention.
     func finish() {
         for row in waiting.values {
             report.file?.add(row, "no_outcome", "the import ended before the outcome arrived", ImportAdvice.again)
         }
         report.file?.finish()
-        // Scripts read the rows from the JSON, which has no other lines.
+        // With `--json`, standard output must contain only JSON, so the lists of skipped lines go to standard error.
         if report.isJSON { tally.skippedContent.showLists(to: .error) } else { showLists(to: .standard) }
     }
 
@@ -219,7 +223,7 @@ actor ImportState {
 }
 
 extension BookingRequest {
-    /// Whether an outcome belongs to this request, and not to another one with the same id, as far as its fields tell.
+    /// Whether an outcome's fields match this request. If they don't, a different request has used the same id.
     fileprivate func isBooked(in outcome: BookingOutcome) -> Bool {
         outcome.passengerName?.cleaned == passengerName && outcome.passengerAge == passengerAge
             && outcome.email?.lowercased() == email.lowercased() && outcome.destination == destination

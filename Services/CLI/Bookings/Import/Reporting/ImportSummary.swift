@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// The last lines of an import.
+/// The summary that ends an import, as text or as JSON.
 struct ImportSummary {
     enum End: String { case complete, interrupted, failed }
 

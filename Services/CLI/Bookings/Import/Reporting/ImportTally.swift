@@ -1,8 +1,8 @@
 import CarameloContract
 
-/// Counts what became of the rows.
+/// Counts the rows of an import by their result.
 struct ImportTally: Sendable {
-    /// Why a row is not requested again.
+    /// The reason why `--rejected` does not request a row again.
     enum Skipped: CaseIterable, Sendable {
         case booked, cancelled, pending, unknown
 
@@ -16,10 +16,10 @@ struct ImportTally: Sendable {
         }
     }
 
-    /// All rows of the list, with those that are left out.
+    /// All rows of the list, including the rows that are left out.
     var rows = 0
     var skippedContent = SkippedContent()
-    /// Rows that could be sent, in a dry run, and with `--history` the sum of their prices.
+    /// The valid rows of a dry run and, with `--history`, the sum of their prices.
     var valid = 0
     var validSum = 0
     /// Rows that the broker has confirmed.
@@ -30,7 +30,7 @@ struct ImportTally: Sendable {
     private var outcomeCurrency: Currency?
     /// Bookings of another system that are stored now, whether by this import or an earlier one.
     var recorded = 0
-    /// By the reason as on the wire.
+    /// Rejected rows, by the reason code in their outcome.
     var rejected: [String: Int] = [:]
     /// Bookings that were confirmed and cancelled since.
     var cancelled = 0
@@ -44,18 +44,18 @@ struct ImportTally: Sendable {
     var repeated = 0
     /// Rows held back as possible duplicates of other rows or of earlier bookings.
     var duplicates = 0
-    /// Rows that `--rejected` leaves alone.
+    /// Rows that `--rejected` does not request again.
     var skipped: [Skipped: Int] = [:]
     /// Rows whose outcome timed out.
     var unanswered = 0
-    /// Passengers younger than 12, and those of them aged 0, which may stand for an unknown one.
+    /// Passengers younger than 12, and passengers whose age is given as 0, which may mean that the age is unknown.
     var infants = 0
     var newborns = 0
 
     var rejections: Int { rejected.values.reduce(0, +) }
     /// Rows with an outcome.
     var decided: Int { confirmed + recorded + rejections + cancelled + reused }
-    /// Rows that need nothing more.
+    /// Rows whose processing has finished, with any result.
     var handled: Int {
         decided + valid + problems + repeated + duplicates + unanswered + skippedContent.leftOutRows
             + skipped.values.reduce(0, +)
@@ -89,6 +89,6 @@ struct ImportTally: Sendable {
 }
 
 extension ImportRow {
-    /// Whether the age is 0, which some programs write for an unknown one.
+    /// Whether the age is given as 0, which some programs write if the age is unknown.
     var hasPossiblyUnknownAge: Bool { request.passengerAge == 0 && !hasBirthDate }
 }

@@ -1,14 +1,15 @@
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Rows of one kind that people should look at. The first few are listed.
+/// A list of rows that need the user's attention, such as the refused rows. It counts all rows, but keeps only the
+/// first 20 for printing.
 struct RowList: Sendable {
     private static let limit = 20
 
     private var rows: [(location: RowLocation, text: String)] = []
     private var count = 0
 
-    /// Adds a row. Its text is only made when it is shown.
+    /// Adds a row. `text` is evaluated only if the row will be printed.
     mutating func add(_ location: RowLocation, _ text: @autoclosure () -> String) {
         count += 1
         if rows.count < Self.limit { rows.append((location, text())) }

@@ -1,11 +1,12 @@
 import CarameloCommandLine
 import CarameloLanguages
 
-/// Counts and names what a file has besides the rows that are checked: rows that are left out, other lines, and sheets.
+/// Counts and lists the parts of a file that an import skips: rows that are left out, lines that are not data rows, and
+/// sheets that are not read.
 struct SkippedContent: Sendable {
-    /// Rows that are left out, for example because of their status.
+    /// The number of rows that are left out, for example because their status is `cancelled`.
     private(set) var leftOutRows = 0
-    /// Titles, totals, captions and notes.
+    /// The number of lines that are not data rows: titles, totals, captions and notes.
     private(set) var otherLines = 0
     private(set) var sheets: [SkippedSheet] = []
     private var leftOutList = RowList()
@@ -13,12 +14,13 @@ struct SkippedContent: Sendable {
 
     init() {}
 
+    /// Starts with the titles and the skipped sheets, which are known before any row is read.
     init(_ list: InferredList) {
         otherLines = list.layouts.reduce(0) { $0 + $1.table.header.titles.count }
         sheets = list.profile.skippedSheets
     }
 
-    /// Notes a record if it is left out.
+    /// Counts a record if it is left out or is not a data row. Other records are ignored.
     mutating func add(_ record: ImportRecord) {
         switch record.disposition {
         case .leftOut(let reason):
@@ -36,7 +38,7 @@ struct SkippedContent: Sendable {
         otherLineList.show("Other lines, which are skipped:", to: output)
     }
 
-    /// The lines of a summary.
+    /// One line for each kind of skipped content, for the summary of the import.
     var summaryLines: [String] {
         var summaryLines: [String] = []
         if leftOutRows > 0 { summaryLines.append("\(NumberFormat.count(leftOutRows)) left out") }
@@ -48,7 +50,7 @@ struct SkippedContent: Sendable {
 }
 
 extension ImportRecord.Disposition {
-    /// How `--report` and `--json` tell of a row that is not checked; nil for one that is.
+    /// The entry in `--report` and `--json` for a row that is excluded before validation; nil for an accepted row.
     var reportEntry: (outcome: String, reason: String, advice: String)? {
         switch self {
         case .accepted: nil
@@ -59,6 +61,6 @@ extension ImportRecord.Disposition {
         }
     }
 
-    /// Whether the line is a row of the list.
+    /// Whether the line is a data row, as opposed to a total, a caption or a note.
     var isRow: Bool { if case .notARow = self { false } else { true } }
 }

@@ -5,8 +5,8 @@ import Synchronization
 
 /// Collects the outcomes of the rows that were sent.
 ///
-/// Most outcomes arrive as events. The others are queried: those of an earlier import, and those that were published
-/// while the connection was down.
+/// Most outcomes arrive as events. Queries fetch the rest: outcomes of an earlier import, and outcomes that were
+/// published while the connection was down.
 final class ImportOutcomes: Sendable {
     /// The upper limit for lookups in flight.
     static let maxConcurrentQueries = 256
@@ -33,8 +33,8 @@ final class ImportOutcomes: Sendable {
 
     /// Queries the outcomes that did not arrive as events, until the task is cancelled.
     ///
-    /// It starts with few concurrent queries, so that slow services don't get slower. It doubles the number while most
-    /// rows turn out to be decided, as after an interruption.
+    /// The concurrency starts low, so that slow services are not overloaded. It doubles as long as most queried rows
+    /// already have an outcome, as they do when an interrupted import is resumed.
     func lookUp() async {
         let minConcurrency = 8
         var concurrency = minConcurrency
@@ -49,14 +49,14 @@ final class ImportOutcomes: Sendable {
         }
     }
 
-    /// - Returns: whether there is an outcome.
+    /// - Returns: whether the row has an outcome.
     private func lookUp(_ row: ImportRow) async -> Bool {
         let chain = try? await RequestChain(from: row.request.requestID, client, timeout: Self.timeout)
         guard let outcome = chain?.outcome else {
             await state.lookUpLater(row)
             return false
         }
-        // Such outcomes never arrive as events.
+        // The outcome of another publisher's booking never arrives as an event, so the warning is printed here, once.
         if let remark = scope?.remark(on: outcome), !hasWarned.exchange(true, ordering: .relaxed) {
             Output.error.line(remark)
         }

@@ -4,12 +4,13 @@ import CarameloContract
 extension ImportSender {
     /// Sends the rows of a group, which is booked all or nothing.
     ///
-    /// Their outcomes arrive as events like all others. The reply matters only if it is a refusal.
+    /// The outcomes arrive as events, as for single rows. The reply is used only if it is a refusal.
     func sendGroup(_ rows: [ImportRow]) async -> Result<Void, ImportFailure> {
         await state.send(rows)
         do throws(ClientError) {
             let name = rows[0].groupID ?? ""
-            // The name in the file is the group's id where it can be: people cancel the group by it.
+            // If the group's name is a valid id, it becomes the group id, so that users can cancel the group by that
+            // name.
             let isID = name.utf8.count <= 64 && name.utf8.allSatisfy(Contract.isOfID)
             let refusal = try await request(rows, as: isID && !isRetry ? name : Self.ownID(of: rows))
             if let refusal, refusal.code == .requestIDReused {
@@ -23,11 +24,12 @@ extension ImportSender {
         }
     }
 
-    /// Handles a group whose name another list has used, or some of whose rows were sent before.
+    /// Handles a group that was refused for a reused id: either another list has used the group's name, or some of its
+    /// rows were sent before.
     private func resolve(_ rows: [ImportRow], _ refusal: CommandReply) async throws(ClientError) {
         var chains: [RequestChain] = []
         for row in rows { chains.append(try await RequestChain(from: row.request.requestID, client, timeout: timeout)) }
-        // An earlier import has sent them all. Their outcomes are looked up.
+        // If an earlier import has sent all rows, only their outcomes need to be queried.
         guard chains.contains(where: \.isUnknown) else { return await state.confirm(rows) }
         guard chains.allSatisfy({ $0.isUnknown || $0.isRejected }) else {
             return await state.refuse(rows, refusal, because: "only a part of its group was booked earlier")
@@ -49,7 +51,7 @@ extension ImportSender {
         if let refusal { await state.refuse(rows, refusal) } else { await state.confirm(rows) }
     }
 
-    /// An id that only this group has: a hash of its requests' ids.
+    /// Derives a unique group id from the ids of the group's requests.
     private static func ownID(of rows: [ImportRow]) -> String {
         var hash = ImportHash()
         for row in rows { hash.add(row.request.requestID) }

@@ -19,7 +19,7 @@ struct ImportSender {
     let isHistory: Bool
     /// Whether the rows were rejected before.
     let isRetry: Bool
-    /// The rows of a group so far: the next row may belong to it, too.
+    /// The rows of the current group. They are sent once a row of another group arrives, or at the end.
     private var currentGroup: [ImportRow] = []
     private var start = ContinuousClock.now
     private var count = 0
@@ -46,7 +46,8 @@ struct ImportSender {
     private mutating func sendCurrentGroup(in group: inout Batches) async throws(ImportFailure) {
         let rows = currentGroup
         currentGroup = []
-        // A single row is an ordinary request, as in earlier releases, so that a repeated import finds its booking.
+        // A group of one row is sent as an ordinary request, as in earlier releases, so that a repeated import finds
+        // its booking.
         if rows.count < 2 { return try await sendSingly(rows, in: &group) }
         try await waitForCapacity(in: &group)
         count += rows.count
@@ -54,6 +55,7 @@ struct ImportSender {
         group.addTask { [self] in await sendGroup(rows) }
     }
 
+    /// Sends rows that belong to no group, in batches.
     private mutating func sendSingly(_ rows: [ImportRow], in group: inout Batches) async throws(ImportFailure) {
         // Under a rate limit, ten batches per second spread the rows evenly.
         let size = min(Self.batchSize, max(1, (rate ?? .max) / 10))

@@ -1,21 +1,21 @@
 import CarameloClient
 import CarameloContract
 
-/// The requests of one row: the first, and the retries that `--rejected` made.
+/// The state of one row's requests: the original request, and the retries that `--rejected` has sent.
 ///
 /// A `request_id` can never be reused. So a retry gets an id derived from the previous one
 /// (``ImportHash/retryID(after:)``). Every import derives the same id, and the row is booked once.
 struct RequestChain: Sendable {
-    /// The latest outcome; nil where there is none yet.
+    /// The latest outcome; nil if no request has been decided yet.
     private(set) var outcome: BookingOutcome?
     /// The id of the next request.
     private(set) var nextID: String
-    /// Whether the next request was made already, and is not decided yet.
+    /// Whether the request with ``nextID`` has already been sent and is still pending.
     private(set) var isPending = false
 
     /// Whether the row was never requested.
     var isUnknown: Bool { outcome == nil && !isPending }
-    /// Whether its latest request was rejected.
+    /// Whether the row's latest request was rejected.
     var isRejected: Bool { outcome?.status == .rejected && !isPending }
 
     /// Queries the requests of the chain in order.
@@ -37,7 +37,7 @@ struct RequestChain: Sendable {
         } while outcome?.status == .rejected
     }
 
-    /// Why `--rejected` leaves the row alone; nil where it is to be requested again.
+    /// The reason why `--rejected` skips the row; nil if the row should be requested again.
     private var skipped: ImportTally.Skipped? {
         if isPending { return .pending }
         switch outcome?.status {
@@ -50,8 +50,9 @@ struct RequestChain: Sendable {
 }
 
 extension RequestChain {
-    /// For `--rejected`: the rows whose latest request was rejected, under their next ids. The others are noted as
-    /// skipped. The corrected row of a rejected group was never requested, and goes with the rest of its group.
+    /// Returns the rows whose latest request was rejected, with the ids for their retries, and reports the other rows
+    /// as skipped. A corrected row of a rejected group is also returned: it has a new id that was never requested, but
+    /// must be sent with its group.
     static func chooseRejected(
         _ rows: [ImportRow], _ client: BookingClient, _ state: ImportState, timeout: Duration
     ) async throws(ImportFailure) -> [ImportRow] {
@@ -73,7 +74,7 @@ extension RequestChain {
         return chosen
     }
 
-    /// The chains of some rows, in their order.
+    /// Queries the chains concurrently, and returns them in the order of the rows.
     private static func chains(
         of rows: ArraySlice<ImportRow>, _ client: BookingClient, timeout: Duration
     ) async throws(ImportFailure) -> [RequestChain] {
