@@ -9,7 +9,7 @@ import Testing
         "Nombres;Primer apellido;Segundo apellido", "Nombre;Apellido 1;Apellido 2", "nombre1;1er apellido;2do apellido",
         "First;Last;Segundo apellido", "Attendee first name;Attendee last name;Second last name",
     ])
-    func allNamesCount(headings: String) async throws {
+    func joinsAllPartsOfAName(headings: String) async throws {
         let found = try await SampleList(headings + ";Edad;Correo;Destino\nAna María;Gómez;Ruiz;34;a@x.co;Cali\n")
         #expect(found.names == ["Ana María Gómez Ruiz"])
     }
@@ -75,14 +75,14 @@ import Testing
         #expect(found.problems.isEmpty == isTaken && found.rows.isEmpty != isTaken)
     }
 
-    @Test func aNoteBesideTheTableIsNoValue() async throws {
+    @Test func aNoteBesideTheTableIsIgnored() async throws {
         let found = try await SampleList(
             "\(SampleList.header)\n\(SampleList.ana);;ask for the visa\nEva;3;e@x.co;San;Andrés\n")
         #expect(found.rows.count == 1 && found.problems.count == 1)
     }
 
     @Test(arguments: ["eva@example.com / casa", "eva@example,com", "eva@example", "eva rios@example.com", "eva@x..co"])
-    func anAddressIsAllOfItsCell(address: String) async throws {
+    func anAddressMustFillItsCell(address: String) async throws {
         let found = try await SampleList("\(SampleList.header)\nEva;3;\(address);Cali\n")
         #expect(found.problems[2]?.hasPrefix("email must be one e-mail address") == true)
     }
@@ -106,7 +106,7 @@ import Testing
         #expect(ImportTime(text, order: .dmy) == .time(try #require(Timestamp("2025-12-01T03:30:00Z"))))
     }
 
-    @Test(arguments: ["2025-12-01 03:30 = ?", "2025-12-01 03:30 +5 days"]) func whatIsLeftOverIsRefused(text: String) {
+    @Test(arguments: ["2025-12-01 03:30 = ?", "2025-12-01 03:30 +5 days"]) func trailingTextIsRefused(text: String) {
         #expect(ImportTime(text) == nil)
     }
 
@@ -114,5 +114,5 @@ import Testing
         #expect(ImportTime("2025-12-01 03:30 +0100" + String(repeating: " Z", count: count)) == nil)
     }
 
-    @Test func datesMayHaveNoMarks() { #expect(ImportDate("19850412") == Day("1985-04-12").map(ImportDate.day)) }
+    @Test func datesNeedNoSeparators() { #expect(ImportDate("19850412") == Day("1985-04-12").map(ImportDate.day)) }
 }

@@ -3,9 +3,9 @@ import Testing
 
 @testable import CarameloBookings
 
-@Suite("A command's reply in words")
+@Suite("The text of a command's reply")
 struct CommandReplyTextTests {
-    @Test("says what was not done")
+    @Test("mentions repeated commands and ignored fields")
     func remarks() {
         #expect(CommandReply.done.remarks.isEmpty)
         #expect(CommandReply.repeated.remarks.first?.contains("had already taken effect") == true)

@@ -21,14 +21,14 @@ import Testing
     }
 
     @Test(arguments: [("Calificación (1-10)", "5"), ("Score /10", "5"), ("Puntaje", "6"), ("Rating", "5/10")])
-    func otherScales(heading: String, rating: String) async throws {
+    func otherRatingScalesNeedAnOption(heading: String, rating: String) async throws {
         let text = "request_id;Comentario;\(heading)\nc-1;Regular;\(rating)\n"
         let failure = await #expect(throws: ImportFailure.self) { try await comments(text) }
         #expect(failure?.lines.joined().contains("--out-of 10") == true)
         #expect(try await comments(text, "--out-of", "10").map(\.rating) == [3])
     }
 
-    @Test func datesAreNotDroppedUnasked() async throws {
+    @Test func aDateColumnMustBeMappedOrIgnored() async throws {
         let text = "request_id,Fecha,Comentario,Estrellas\nc-9,2025-03-14,Perdieron mi maleta,1.0\n"
         let failure = await #expect(throws: ImportFailure.self) { try await comments(text) }
         #expect(failure?.lines.joined().contains("--columns 'Fecha=written_at'") == true)

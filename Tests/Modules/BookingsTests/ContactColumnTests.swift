@@ -14,13 +14,13 @@ import Testing
     @Test(arguments: [
         ("phone", "#N/A"), ("phone", "5.73E+11"), ("phone", String(repeating: "3", count: 33)), ("language", "fr"),
     ])
-    func unusableValueIsNamed(heading: String, value: String) async throws {
+    func anInvalidValueIsReported(heading: String, value: String) async throws {
         let row = try #require(try await SampleList(SampleList.text(with: heading, [value])).rows.first)
         #expect(row.ignored == ["\(heading) '\(value)'"])
         #expect(row.request.phone == nil && row.request.language == nil)
     }
 
-    @Test func otherColumnsStopNoScript() async throws {
+    @Test func extraContactColumnsAreIgnored() async throws {
         let text = SampleList.text(with: "Celular;Teléfono;languages", ["300;601;es"]) + ";;;;310 555 0000;;\n"
         let list = try await SampleList(text)
         #expect(list.requests.map(\.phone) == ["300"] && list.problems.isEmpty)

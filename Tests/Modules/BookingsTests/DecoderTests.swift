@@ -28,7 +28,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [4, 5, .max]) func findsOutTheEncoding(piece: Int) throws {
+    @Test(arguments: [4, 5, .max]) func detectsTheEncoding(piece: Int) throws {
         let name = Self.name
         func expect(_ bytes: [UInt8], _ note: String?) throws {
             let found = try decode(bytes, piece: piece)
@@ -53,7 +53,7 @@ import Testing
         #expect { try decode(bytes) } throws: { ($0 as? ImportFailure)?.message.contains("--encoding CP850") == true }
     }
 
-    @Test func knowsMacRoman() throws {
+    @Test func detectsMacRoman() throws {
         #expect(try decode([0x49, 0x6E, 0x8E, 0x73, 0x2C, 0x4D, 0x87, 0x6C]).text == "Inés,Mál")
     }
 
@@ -64,23 +64,23 @@ import Testing
         #expect(try decode(bytes).text == text)
     }
 
-    @Test func asksWhereBothMakeSense() {
+    @Test func asksIfBothEncodingsArePlausible() {
         let failure = #expect(throws: ImportFailure.self) { try decode(Array("Sol".utf8) + [0x92] + "s,3".utf8) }
         #expect(failure?.questions.first?.choices.map(\.label) == ["it is 'Sol’s'", "it is 'Solís'"])
     }
 
-    @Test func takesANamedEncoding() throws {
+    @Test func usesAnExplicitEncoding() throws {
         #expect(try decode([0x49, 0x6E, 0x82, 0x73], encoding: "CP850").text == "Inés")
         #expect(throws: ImportFailure.self) { try decode([0x49], encoding: "CP-none") }
     }
 
     /// An invalid byte is not replaced by a guessed letter, so that only its row is refused.
-    @Test func leavesASingleOtherByte() throws {
+    @Test func doesNotRepairASingleInvalidByte() throws {
         #expect(try decode(Array("Inés, Jos".utf8) + [0xE9]).text == nil)
         #expect(try decode([0x81], encoding: "WINDOWS-1252").text == nil)
     }
 
-    @Test(arguments: [1, 4, .max]) func makesLineEndsAlike(piece: Int) throws {
+    @Test(arguments: [1, 4, .max]) func normalizesLineEndings(piece: Int) throws {
         #expect(try decode(Array("a\r\nb\rc\nd\r\r\ne\r".utf8), piece: piece).text == "a\nb\nc\nd\n\ne\n")
     }
 }

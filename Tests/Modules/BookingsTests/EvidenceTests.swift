@@ -16,7 +16,7 @@ import Testing
         ("attempt_count", "0"), ("State", "TX"), ("Municipio", "El Retiro"), ("Size", "42"),
         ("Lugar de nacimiento", "Pasto"),
     ])
-    func goesOn(heading: String, value: String) async throws {
+    func aHarmlessColumnIsIgnored(heading: String, value: String) async throws {
         let text = SampleList.text(with: heading, [value])
         #expect(try await SampleList(text).names == ["Ana Gómez"])
         #expect(try await SampleList.stopMessage(text, "--strict").contains("--columns '\(heading)='"))
@@ -33,14 +33,14 @@ import Testing
         ("Promo code", "VERANO", "has_promotion"), ("Salida", "CM1-2027-01-15", "flight_id"),
         ("Destino final", "Leticia", "destination"), ("has_pett", "true", "has_pet"),
     ])
-    func stops(heading: String, value: String, role: String) async throws {
+    func aSuspiciousColumnBlocksTheImport(heading: String, value: String, role: String) async throws {
         let text = SampleList.text(with: heading, [value])
         let message = try await SampleList.stopMessage(text)
         #expect(message.contains("\(heading)=\(role)'") && message.contains("--columns '\(heading)='"), "\(message)")
         #expect(try await SampleList(text, "--columns", heading + "=").names == ["Ana Gómez"])
     }
 
-    @Test("one value in a long file is evidence")
+    @Test("a single suspicious value in a long file blocks the import")
     func lateValue() async throws {
         let values = (0..<3_000).map { "call \($0)" } + ["cancelled"]
         #expect(try await SampleList.stopMessage(SampleList.text(with: "Remark", values)).contains("has 'cancelled'"))
@@ -64,13 +64,13 @@ import Testing
         ("Cobro en", "USD", "currency"), ("Impuesto de salida", "9.000", "tax"),
         ("Valor real cobrado hoy", "5", "total_price"),
     ])
-    func stopsHistory(heading: String, value: String, role: String) async throws {
+    func aSuspiciousColumnBlocksABackfill(heading: String, value: String, role: String) async throws {
         let message = try await SampleList.stopMessage(
             SampleList.sale("Total;" + heading, "208000;" + value), "--history")
         #expect(message.contains("--columns '\(heading)=\(role)'"), "\(message)")
     }
 
-    @Test("the option of a message keeps the other parts of a name")
+    @Test("the suggested option keeps the other parts of a name")
     func partsOfNames() async throws {
         let text = SampleList.text(with: "Apellido de casada", ["Paz"])
         let option = "Nombre=passenger_name,Apellido de casada=passenger_name"
@@ -82,7 +82,7 @@ import Testing
         #expect(try await SampleList.stopMessage(given).contains("may be a part of the name"))
     }
 
-    @Test("the rows below a caption that speaks against them are not sent unasked")
+    @Test("a caption such as a waiting list blocks the import until --status decides")
     func captions() async throws {
         let text = "No.;\(SampleList.header)\n1;\(SampleList.ana)\nLISTA DE ESPERA;;;;\n1;Luis Pardo;41;l@x.co;Cali\n"
         #expect(try await SampleList.stopMessage(text).contains("--status 'LISTA DE ESPERA=no'"))
@@ -92,7 +92,7 @@ import Testing
         #expect(other.rows.count == 2 && other.leftOut == [3])
     }
 
-    @Test func optionsSurviveAShell() {
+    @Test func suggestedOptionsAreShellQuoted() {
         #expect(
             Setting(status: "Won't go, sorry", isImported: false).shellArguments == #"--status 'Won'\''t go sorry=no'"#)
     }

@@ -6,7 +6,7 @@ import Testing
 /// The currency, scale and time zone in a heading apply to its column.
 @Suite struct HeadingUnitTests {
     @Test(arguments: ["Total (USD)", "Total US$", "Total [€]", "total_usd", "Valor en dólares", "Total (sin IVA)"])
-    func otherAmounts(heading: String) async throws {
+    func foreignOrQualifiedAmountsAreRefused(heading: String) async throws {
         let message = try await SampleList.stopMessage(SampleList.sale(heading, "65.50"), "--history")
         #expect(message.contains("'\(heading)'"), "\(message)")
     }
@@ -47,7 +47,7 @@ import Testing
         #expect(found.rows.map(\.pastSale?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
     }
 
-    @Test("the zone of times that name none is told, and can be set")
+    @Test("the default time zone is reported, and can be overridden")
     func defaultZone() async throws {
         let text = sale("Fecha", "2025-12-01 03:30")
         #expect(try await SampleList(text, "--history").notes.contains("read as Colombia's (UTC-5): --time-zone"))

@@ -101,7 +101,8 @@ private let cases: [Case] = [
         $0.set(QueueName.searches, consumers: 0)
     },
     Case("Redis fails", .problem, ["server_fails stats"], "Redis: it does not answer") { $0.failServer(of: .stats) },
-    Case("PostgreSQL fails, and queues are given up", .problem, ["server_fails booking-intake"], "DATABASE_URL") {
+    Case("PostgreSQL fails, and queues lose their consumers", .problem, ["server_fails booking-intake"], "DATABASE_URL")
+    {
         $0.failServer(of: .bookingIntake)
         $0.set(QueueName.aftersales, consumers: 0)
     },
@@ -116,7 +117,7 @@ private let cases: [Case] = [
         $0.pend("b1", seconds: 20)
         $0.pend("b1", seconds: 20)
     },
-    Case("old pending bookings are worked off", .ok, ["booking_waits"], "being processed") {
+    Case("old pending bookings are being processed", .ok, ["booking_waits"], "being processed") {
         $0.pend("b1", seconds: 300)
         $0.pend("b2", seconds: 299)
     },
@@ -128,7 +129,7 @@ private let cases: [Case] = [
         $0.replies.earlier = $0.replies.answers[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 601, count: 9)
     },
-    Case("a burst of commands is worked off", .ok, ["command_waits"], "being processed") {
+    Case("a burst of commands is being processed", .ok, ["command_waits"], "being processed") {
         $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
         $0.replies.earlier = $0.replies.answers[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 90, count: 81_000)
@@ -176,7 +177,7 @@ private let cases: [Case] = [
             .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)
         ]
     },
-    Case("letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
+    Case("dead letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
         $0.replies.answers[.deadLetter]?.letters = Situation.waiting("l1", seconds: 90_000)
         $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
         $0.set("retry.30s", messages: 3, consumers: 0)
@@ -218,9 +219,9 @@ private let cases: [Case] = [
     },
 ]
 
-@Suite("The report of health")
+@Suite("The health report")
 private struct HealthReportTests {
-    @Test("names each problem once, with what to do", arguments: cases)
+    @Test("reports each problem once, with a fix", arguments: cases)
     func findings(_ example: Case) {
         var situation = Situation()
         example.applyFault(&situation)

@@ -25,7 +25,7 @@ import Testing
     }
 
     /// The rows are in the format of an agency's spreadsheet. Missing amounts are derived from the others.
-    @Test func salesOfSpreadsheets() async throws {
+    @Test func readsSalesFromASpreadsheet() async throws {
         let found = try await read(
             """
             Fecha;Nombres;Apellidos;Fecha de nacimiento;Correo;Destino;Total;Impuesto;Impuesto mascota
@@ -43,7 +43,7 @@ import Testing
     }
 
     /// In JSON amounts are in hundredths, as in messages.
-    @Test func linesOfMessages() async throws {
+    @Test func readsSalesFromJSONLines() async throws {
         let line =
             #"{"request_id":"a","passenger_name":"Ana","passenger_age":9,"email":"a@x.co","destination":"Cali","#
             + #""confirmed_at":"2025-12-01T10:00:00Z","base_fare":100,"discount":10,"tax":5,"pet_tax":0,"total_price":95}"#
@@ -81,7 +81,7 @@ import Testing
     }
 
     /// Without --history, the columns of amounts and sale dates are ignored.
-    @Test func requestsKnowNoAmounts() async throws {
+    @Test func requestsIgnoreAmounts() async throws {
         let found = try await SampleList(
             "passenger_name,passenger_age,email,destination,Total,Fecha\nAna,9,a@x.co,Cali,5,x")
         #expect(found.notes == "ignored: 'Total', 'Fecha'")

@@ -29,7 +29,7 @@ import Testing
         #expect(ImportHash.retryID(after: "a") == "retry-ca92d4ea1d22afdd6c1e30c3a3fd4df6")
     }
 
-    @Test func equalRowsAreNotSentUnasked() async throws {
+    @Test func equalRowsAreHeldBack() async throws {
         let lines = ["{\(ana)}", "{\(ana),\"has_pet\":true}", "{\(ana)}"]
         let found = try await read(lines)
         let items = found.items
@@ -83,7 +83,7 @@ import Testing
                 "Viajero,Clan,Edad\nAna,Gil,30"
             ),
         ] as [(String, String, String)])
-    func idsOfCleanRowsStay(id: String, options: String, text: String) async throws {
+    func idsMatchAnEarlierRelease(id: String, options: String, text: String) async throws {
         #expect(try await SampleList(Array(text.utf8), options.split(separator: " ").map(String.init)).ids == [id])
     }
 
@@ -107,7 +107,7 @@ import Testing
             ])
     }
 
-    @Test func idsAreOfWhatTheRowSays() async throws {
+    @Test func idsDependOnValuesNotOnFormatting() async throws {
         let first = try await ids(["{\(ana)}"])
         let spelt =
             #"{ "request_id":null, "destination":"Cali","email":" ANA@example.com ","passenger_age":9.0,"#
@@ -131,7 +131,7 @@ import Testing
     }
 
     /// The id depends on the date of birth instead of the age, so that it stays the same after a birthday.
-    @Test func aDateOfBirthMakesTheID() async throws {
+    @Test func theIDDependsOnTheDateOfBirth() async throws {
         let header = "passenger_name,passenger_age,email,destination"
         var found: [String] = []
         for born in ["1992-04-30", "30/04/1992", "1992-05-01"] {
@@ -140,7 +140,7 @@ import Testing
         #expect(found.count == 3 && found[0] == found[1] && found[1] != found[2])
     }
 
-    @Test func oneIDIsForOneRequest() async throws {
+    @Test func aReusedIDIsAProblem() async throws {
         let found = try await read([
             "{\(ana),\"request_id\":\"a\"}", "{\(ana),\"request_id\":\"a\",\"has_pet\":false}",
             "{\(ana),\"request_id\":\"a\",\"has_pet\":true}",

@@ -17,13 +17,13 @@ import Testing
         #expect(titled.names == ["Ana"] && titled.notes.hasSuffix("is skipped as a title"))
     }
 
-    @Test func leavesOutWhatIsNoRow() async throws {
+    @Test func skipsLinesThatAreNotRows() async throws {
         let text = "\n\(required),,\n,,,,,\nAna,34,a@x.co,Cali\n , ,,\nTOTAL,1,,\n\(required),,\nEva,35,e@x.co,Cali,,\n"
         let found = try await SampleList(text)
         #expect(found.names == ["Ana", "Eva"] && found.leftOut == [6, 7])
     }
 
-    @Test func knowsHeadings() async throws {
+    @Test func recognizesHeadings() async throws {
         let found = try await SampleList(
             """
             Nº;APELLIDOS;Nombres;Edad;Fecha de nacimiento;Correo electrónico;Destino;¿Mascota? (sí/no)
@@ -66,7 +66,7 @@ import Testing
         }
     }
 
-    @Test func saysWhatIsWrongWithTheHeader() async throws {
+    @Test func reportsHeaderProblems() async throws {
         #expect(try await SampleList.stopMessage(required + "\n").isEmpty)
         #expect(try await SampleList.stopMessage("\n \n") == ImportFailure.empty.message)
         let twice = try await SampleList.stopMessage(required + ",email\n")
@@ -88,7 +88,7 @@ import Testing
         #expect(try await SampleList.stopMessage("Ana,34\n").contains("no headings"))
     }
 
-    @Test func saysWhatIsWrongWithARow() async throws {
+    @Test func reportsRowProblems() async throws {
         let found = try await SampleList(required + "\nRojas, Inés,34,i@x.co,Cali\nAna,34\n")
         #expect(found.problems[2]?.contains("5 values for 4 columns") == true)
         // Excel omits the separators after the last value.

@@ -43,7 +43,7 @@ import Testing
         #expect(try await SampleList.stopMessage("{\(ana)}\n{\(ana),\"has_pett\":true}").contains("'has_pett=has_pet'"))
     }
 
-    @Test("the texts around a wrapped list belong to its rows")
+    @Test("the strings of a wrapper object are added to its rows")
     func wrappedLists() async throws {
         let found = try await SampleList(
             "{\"flight\": \"F1\", \"count\": 2, \"data\": [\n{\(ana)},\n{\(ana),\"pet\":1}\n]}")
@@ -68,7 +68,7 @@ import Testing
         #expect(decimal.rows.map(\.pastSale?.price.total) == [20_800_000])
     }
 
-    @Test("only the contract's names promise hundredths")
+    @Test("only the contract's keys imply amounts in hundredths")
     func amounts() async throws {
         let text = "{\(ana),\"fecha\":\"2025-11-03\",\"total\":208000}"
         #expect(try await SampleList.stopMessage(text, "--history").contains("--amounts pesos"))

@@ -29,7 +29,7 @@ import Testing
         String(decoding: bytes, as: UTF8.self).split(separator: "\r\n").map(String.init)
     }
 
-    @Test func guardsTextsButNotNegativeAmounts() throws {
+    @Test func escapesFormulasButNotNegativeAmounts() throws {
         let columns = LedgerColumns(language: .spanish, clock: clock)
         let sheet = Spreadsheet(
             title: "", headings: columns.headings(currency: "COP"),

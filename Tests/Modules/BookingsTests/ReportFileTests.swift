@@ -11,7 +11,7 @@ import Testing
         "Inés",
     ]
 
-    @Test func textStaysTextAndComesBack() {
+    @Test func formulaEscapingIsReversible() {
         for value in Self.values {
             let safe = value.withoutFormula
             #expect(safe.withoutGuard == value)
@@ -44,7 +44,7 @@ import Testing
         #expect(found.count { $0.hasPet } == found.count)
     }
 
-    @Test("every row is counted and reported, and what was not sent stays so in the report")
+    @Test("every row is counted and reported, and importing the report does not send excluded rows")
     func everyRow() async throws {
         let rows = SampleList.text(with: "Estado;Pax", ["Pagado;1", "Cancelado;1", "Pagado;3", "\"Pagado\"x;1"])
         let (tally, report) = try await SampleList("Grupo Caribe\n" + rows + "Total;4\n").reported()

@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(arguments: ["34.5", "NaN", "inf", "0x22", "treinta", "about 34", "-1", "131", "1e99"])
-    func noAges(text: String) throws {
+    func invalidAges(text: String) throws {
         #expect(try read(.passengerAge, text).problem?.hasSuffix("not '\(text)'") == true)
     }
 
@@ -39,7 +39,7 @@ import Testing
         #expect(try read(.hasPet, "2").problem == "has_pet must be true or false, not '2'")
     }
 
-    @Test func nothing() throws {
+    @Test func placeholdersAreMissingValues() throws {
         for text in ["NULL", "\\N", "", " \u{a0}"] {
             #expect(try read(.flightID, text).request?.flightID == nil)
             #expect(try read(.passengerName, text).problem == "passenger_name is missing")

@@ -14,12 +14,12 @@ import Testing
         "G3,\"Marta\" Lara,38,m@x.co,Cali\n",
         "g3 ,Marta Lara,,m@x.co,Cali\n",
     ])
-    func aTypingErrorHoldsTheGroup(mother: String) async throws {
+    func anInvalidRowBlocksItsGroup(mother: String) async throws {
         let found = try await SampleList(header + mother + children + other, "--groups")
         #expect(found.names == ["Eva Paz"] && Set(found.problems.keys) == [2, 3, 4])
     }
 
-    @Test func rowsNeedNotStandTogether() async throws {
+    @Test func rowsNeedNotBeAdjacent() async throws {
         let found = try await SampleList(header + children + other + "G3,Marta Lara,38,m@x.co,Cali\n", "--groups")
         #expect(found.rows.map(\.groupID) == ["G3", "G3", "G3", "G4"])
     }

@@ -2,11 +2,11 @@ import Testing
 
 @testable import CarameloBookings
 
-@Suite("Ambiguous ledgers") struct SaleDateTests {
+@Suite("Ambiguous columns in a backfill") struct SaleDateTests {
     @Test(arguments: [
         "Booking Time", "Order date", "Created at", "Timestamp", "Fecha de pago", "Emitido", "Flight booked",
     ])
-    func aSecondDateStops(heading: String) async throws {
+    func aSecondDateColumnBlocksTheImport(heading: String) async throws {
         let text = SampleList.sale("Total;\(heading)", "208000;2025-10-20 16:10:00")
         #expect(try await SampleList.stopMessage(text, "--history").contains("\(heading)=confirmed_at"))
         let plain = try await SampleList(SampleList.sale("Total", "208000"), "--history").ids
@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(arguments: ["Fecha de viaje", "Departure", "Flight date", "Passport expiry"])
-    func theDateOfSomethingElseDoesNot(heading: String) async throws {
+    func anUnrelatedDateColumnIsIgnored(heading: String) async throws {
         #expect(
             try await SampleList.stopMessage(SampleList.sale("Total;\(heading)", "208000;2025-12-20"), "--history")
                 == "")

@@ -76,7 +76,7 @@ import Testing
         #expect(lines.count == 1 && lines[0].contains(problem), "\(lines)")
     }
 
-    @Test func optionOrOffsetsSettleTheZone() async throws {
+    @Test func anOptionOrOffsetsDetermineTheZone() async throws {
         expectFlight(try await plan("Times in UTC" + table + "2099-03-16 03:30;11:00;", "--time-zone", "UTC"))
         expectFlight(try await plan("Times in UTC" + table + "2099-03-16T03:30:00Z;2099-03-16 11:00 UTC;"))
     }

@@ -39,7 +39,7 @@ import Testing
         #expect(result.warningLines + result.problemLines == [])
     }
 
-    @Test func saleEndIsLeftBehind() async throws {
+    @Test func warnsIfTheSaleEndDoesNotMove() async throws {
         var stored = try flight("A")
         stored.saleEndsAt = stored.departsAt.advanced(bySeconds: -3600)
         let kept = "flight_id,departs_at,sale_ends_at\nA,2099-12-02 14:30,2099-12-01 13:30"

@@ -32,7 +32,7 @@ import Testing
         // The clocks skip 02:30 on the day of the departure.
         ("Tenerife;Málaga;2041-03-31 22:50;02:30", "2041-03-31T21:50", "2041-04-01T00:30"),
     ])
-    func eachTimeIsInItsPlacesZone(row: String, departure: String, arrival: String) async throws {
+    func eachTimeIsInItsAirportsZone(row: String, departure: String, arrival: String) async throws {
         let entry = try await entry(Self.header + "A;\(row);9")
         #expect(entry.remarks == [])
         #expect(entry.terms?.departsAt == Timestamp(departure + ":00Z"))
@@ -53,14 +53,14 @@ import Testing
         ("Porto;Vigo;2041-07-01 11:00;14:30", ["Porto", "Vigo"]), ("Tenerife;Vigo;2041-07-01 11:00;", []),
         ("TFN;Vigo;2041-07-01 11:00 UTC+1;14:30 UTC+2", []), (";Málaga;2041-07-01 11:00;14:30", []),
     ])
-    func aPlaceWithoutAZoneIsNamed(row: String, airports: [String]) async throws {
+    func warnsOfAnAirportWithoutAZone(row: String, airports: [String]) async throws {
         let text = Self.header + "A;\(row);9"
         let warnings = try await entry(text).remarks.map { String($0.text.prefix { $0 != ":" }) }
         #expect(warnings == airports.map { "'\($0)' has no time zone, so its times are read as Europe/Madrid" })
         #expect(try await entry(text, "--time-zone", "UTC").remarks == [])
     }
 
-    @Test func anExplicitZoneAppliesToAllPlaces() async throws {
+    @Test func anExplicitZoneAppliesToAllAirports() async throws {
         let text = "All times UTC\n" + Self.header + "A;Tenerife;Málaga;2041-07-01 11:00;13:30;9"
         #expect(try await entry(text).action == .problem)
         #expect(try await entry(text, "--time-zone", "UTC").terms?.arrivesAt == Timestamp("2041-07-01T13:30:00Z"))

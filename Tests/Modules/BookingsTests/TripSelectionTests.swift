@@ -97,7 +97,7 @@ struct TripSelectionTests {
         #expect(result(try select(leg: "OUT", "eva").toMove(to: later)) == "")
     }
 
-    @Test("a departed flight is left only if it is named, and nobody gets two seats on a flight")
+    @Test("passengers move off a departed flight only if it is named, and nobody gets two seats on a flight")
     mutating func missedFlight() {
         #expect(result(try select(day: 1).toMove(to: later)) == "flight_departed")
         #expect(result(try select(leg: "OUT", "luis", day: 1).toMove(to: later)) == "2")

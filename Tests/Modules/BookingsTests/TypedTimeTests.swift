@@ -39,7 +39,7 @@ struct TypedTimeTests {
     }
 
     @Test(
-        "are clear just beside a change of the clocks",
+        "are unambiguous just before and after a daylight saving change",
         arguments: [
             ("2026-03-29 01:59", "2026-03-29T00:59:00Z"), ("2026-03-29 03:00", "2026-03-29T01:00:00Z"),
             ("2026-10-25 01:59", "2026-10-24T23:59:00Z"), ("2026-10-25 03:00", "2026-10-25T02:00:00Z"),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-@Suite("What clerks type and paste")
+@Suite("Mistyped and pasted input")
 struct TypingMistakeTests {
     private static let id = "1bc8932c-8d2b-4a7e-9c41-5b6f0e2d56a9"
 
@@ -30,7 +30,7 @@ struct TypingMistakeTests {
     @Test(arguments: ["Cali", "Bogota\u{301}", "Pasto", "San Gil", "California", "", "?"])
     func notNear(name: String) { #expect(NearDestination.of(name, among: Self.airports) == nil) }
 
-    @Test("a search goes on through empty pages for a while, and less long once it has something")
+    @Test("a search continues through empty pages, and stops sooner after a match")
     func search() {
         var search = PagedSearch(FindQuery(text: "marta"), isExhaustive: false)
         var exhaustive = PagedSearch(FindQuery(text: "marta"), isExhaustive: true)

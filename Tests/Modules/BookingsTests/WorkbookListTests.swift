@@ -67,7 +67,7 @@ import Testing
         #expect(problem.map { found.problems[2]?.contains($0) == true } ?? (found.rows.count == 1), "\(found.problems)")
     }
 
-    @Test func struckRows() async throws {
+    @Test func struckThroughRows() async throws {
         var sample = SampleWorkbook(sheets: [("A", rows(SampleList.header, SampleList.ana, "1:Leo;7;a@x.co;Cali"))])
         sample.styles = [0, 0]
         sample.struckStyles = [1]

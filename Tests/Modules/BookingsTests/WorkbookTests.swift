@@ -41,7 +41,7 @@ import Testing
             ])
     }
 
-    @Test func namesFormulasThatNobodyHasCalculated() throws {
+    @Test func uncalculatedFormulasAreErrors() throws {
         let cells = "<c><f>A1</f><v/></c><c><f>A1</f></c><c t=\"str\"><f>A1</f><v></v></c><c><f>A1</f><v>0</v></c>"
         #expect(try rows(SampleWorkbook(sheets: [("A", "<row>\(cells)</row>")])) == [["#CALC!", "#CALC!", "", "0"]])
     }
@@ -98,7 +98,7 @@ import Testing
         #expect(others == ["B", "C"])
     }
 
-    @Test(arguments: [-1, 1, 1 << 60, Int.max]) func aTextThatDoesNotExistIsEmpty(index: Int) throws {
+    @Test(arguments: [-1, 1, 1 << 60, Int.max]) func aMissingSharedStringIsEmpty(index: Int) throws {
         var sample = SampleWorkbook(sheets: [("A", "<row><c t=\"s\"><v>\(index)</v></c><c t=\"s\"><v>0</v></c></row>")])
         sample.sharedStrings = "<si><t>Ana</t></si>"
         #expect(try rows(sample) == [["", "Ana"]])
