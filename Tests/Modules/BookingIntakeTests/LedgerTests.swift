@@ -21,7 +21,8 @@ struct LedgerTests {
         return pages
     }
 
-    /// Stores bookings of 110 that were sold on 30 November in Bogotá. Every third was cancelled in the same millisecond.
+    /// Stores bookings with a total of 110 that were sold on 30 November in Bogotá. Every third booking was cancelled
+    /// in the same millisecond.
     private func fill(_ intake: Intake, count: Int) async throws {
         try await intake.execute(
             """
