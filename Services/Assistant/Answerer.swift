@@ -7,7 +7,8 @@ import CarameloRuntime
 import CarameloTime
 import Metrics
 
-/// Answers `query.ask`. Every number in an answer comes from the replies of other services.
+/// Handles `query.ask`: interprets the question, queries the other services, and builds the answer. Every number in an
+/// answer comes from the replies of those services.
 final class Answerer: Sendable {
     private let services: FactFinder
     private let clock: LocalClock
@@ -68,7 +69,8 @@ final class Answerer: Sendable {
         var sentences = Sentences(wording: wording, facts: facts, currency: currency)
         guard var text = sentences.answer(request) else { throw .unreadable("a service has refused its query") }
         var by = "rules"
-        // A model that has misread the question doesn't word its answer.
+        // The model may rephrase the answer only if its topic leads to the same request, which shows that it has
+        // understood the question.
         if request == chosen, let rephrased = await model?.rephrase(text, in: currency, questions, language),
             KnownNumbers(sentences.facts, questions: questions).containsAllNumbers(in: rephrased)
         {
@@ -81,13 +83,14 @@ final class Answerer: Sendable {
         return .answer(answer, sentences.facts)
     }
 
-    /// The days of a search with an origin are days at that origin.
+    /// Returns today's date at the origin of a price request, or in the report time zone if the request has no origin.
     private func today(atOriginOf request: Request, in list: DestinationList?) -> Day {
         guard case .price(let price) = request else { return clock.day(of: .now) }
         let origin = list?.destinations.first { $0.destination == price.origin }
         return clock.ofPlace(in: origin?.timeZone).day(of: .now)
     }
 
+    /// Sends the queries for a request, follows exchanged bookings, and fetches further pages of flights if needed.
     private func gather(
         _ request: Request, _ bases: [String: FareBasis], today: Day
     ) async throws(ClientError) -> [Fact] {
@@ -110,7 +113,7 @@ private enum Response {
     case answer(AskAnswer, [Fact])
     case refusal(Refusal)
 
-    /// Who has answered, for the metrics.
+    /// The metric label for the source of the answer: `rules`, `model`, or `nobody` for a refusal.
     var by: String { if case .answer(let answer, _) = self { answer.by } else { "nobody" } }
 
     func replies(to delivery: Delivery) -> [Reply] {

@@ -23,7 +23,7 @@ struct Assistant: AsyncParsableCommand {
             ]),
         version: Contract.version)
 
-    /// Further questions get the reply `unavailable`.
+    /// The maximum number of questions that are answered at once. Further questions get the reply `unavailable`.
     static let maxConcurrentQuestions = 16
 
     func run() async {
@@ -33,8 +33,8 @@ struct Assistant: AsyncParsableCommand {
             let answerer = Answerer(
                 services: FactFinder(queries), clock: clock, currencyMismatch: CurrencyMismatch(service),
                 model: try Model(service.settings, service.logger))
-            // The handlers mostly wait for replies, so one thread is enough. The workers beyond the limit reject
-            // further questions.
+            // The handlers mostly wait for replies, so one thread is enough. The two extra workers reject the questions
+            // that exceed the limit.
             let thread = ConnectionThread(name: "questions")
             return ServicePlan(
                 [

@@ -6,7 +6,7 @@ import Synchronization
 
 /// A client for the Chat Completions API of OpenAI, llama.cpp, Ollama and vLLM.
 struct ChatServer: Sendable {
-    /// Why there is no usable response.
+    /// A request failed, or its response can't be used.
     struct Failure: Error, CustomStringConvertible {
         let description: String
         /// Whether the server has answered 429 (too many requests).
@@ -25,9 +25,9 @@ struct ChatServer: Sendable {
     let files: TLSFiles
 
     private static let maxResponseSize = 1 << 20
-    /// The spellings of the token limit, tried in turn. Most servers take the first; the others are for OpenAI's
-    /// reasoning models. The latest of those call functions only if reasoning is off. Reasoning tokens count towards
-    /// the limit.
+    /// The alternative endings of a request's JSON, which are tried in order if the server responds with status 400.
+    /// Most servers accept the first. The others are for OpenAI's reasoning models, the latest of which call functions
+    /// only if reasoning is off. Reasoning tokens count towards the token limit.
     private static let dialects = [
         ",\"temperature\":0,\"max_tokens\":2000}", ",\"max_completion_tokens\":2000}",
         ",\"max_completion_tokens\":2000,\"reasoning_effort\":\"none\"}",
@@ -39,7 +39,7 @@ struct ChatServer: Sendable {
 
     /// Requests the next message of a conversation.
     /// - Parameters:
-    ///   - more: further members of the request, as JSON, each with a comma before it.
+    ///   - extraFields: further members of the request as JSON, each preceded by a comma.
     ///   - seconds: the timeout. After an aborted request, a server may be unresponsive for minutes.
     /// - Returns: the message in the response.
     func complete(

@@ -5,7 +5,8 @@ import CarameloLocking
 import CarameloRuntime
 import Logging
 
-/// A language model that chooses topics and words answers. Its output is checked; the rules are the fallback.
+/// The optional language model, which chooses a question's topic and rephrases the answer. Its output is validated, and
+/// the assistant falls back to its rules if the model fails.
 final class Model: Sendable {
     private let server: ChatServer
     private let logger: Logger
@@ -13,13 +14,13 @@ final class Model: Sendable {
     private let pausedUntil = Locked(ContinuousClock.now)
 
     private static let pauseAfterFailure = Duration.seconds(5)
-    /// A whole minute, since rejected requests count towards a rate limit, too.
+    /// The pause lasts a whole minute, because rejected requests also count towards a rate limit.
     private static let pauseAfterRateLimit = Duration.seconds(60)
     private static let topicTimeoutSeconds = 12
     private static let rephraseTimeoutSeconds = 8
     private static let maxAnswerLength = 700
 
-    /// - Returns: nil where `LLM_URL` is not set.
+    /// Returns nil if `LLM_URL` is not set.
     /// - Throws: `ConfigurationError` if `LLM_URL` is invalid or `LLM_MODEL` is missing.
     init?(_ settings: Settings, _ logger: Logger) throws(ConfigurationError) {
         let address = settings.text("LLM_URL", default: "")
@@ -40,8 +41,7 @@ final class Model: Sendable {
         self.logger = logger
     }
 
-    /// Lets the model choose the topic.
-    /// - Returns: nil if it chose none.
+    /// Asks the model for the topic of the last question. Returns nil if the model fails or chooses no topic.
     func chooseTopic(_ questions: [String]) async -> Topic? {
         let instructions = """
             You choose the function that answers the last question about an airline's prices, flights, bookings and \
@@ -51,14 +51,14 @@ final class Model: Sendable {
         return await ask(Self.messages(instructions, questions), tools, Self.topicTimeoutSeconds).flatMap(Topic.init)
     }
 
-    /// Lets the model word an answer.
+    /// Asks the model to phrase an answer. The caller must still check the answer's numbers with ``KnownNumbers``.
     /// - Parameters:
-    ///   - facts: everything that it may say.
-    ///   - currency: that of the amounts in the facts.
-    /// - Returns: nil where it said nothing usable. Its numbers are not checked yet.
+    ///   - facts: all the information that the answer may contain.
+    ///   - currency: the currency of the amounts in `facts`.
+    /// - Returns: nil if the model produced no usable answer.
     func rephrase(_ facts: String, in currency: Currency, _ questions: [String], _ language: Language) async -> String?
     {
-        // The facts name pesos in a word, and any other currency only by its code.
+        // The facts spell out "pesos", but give any other currency only as its code.
         let isCoded = currency != .cop
         let unit = isCoded ? "Amounts are in \(currency); never convert them. " : ""
         let instructions = """

@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// A model chooses a topic by calling a tool. Places, days and ids are read from the question, so it can't invent any.
+/// Each topic is offered to the model as a tool without parameters. The rules extract places, dates and ids from the
+/// question, so the model can't invent them.
 extension Topic {
     /// Reads the tool calls of a message. Returns nil unless all are well-formed and name the same topic.
     init?(chosenIn message: JSON.Object) {

@@ -1,9 +1,9 @@
-/// Questions that go on from the one before: `¿y sin mascota?`, `and how many pets?`
+/// Resolves follow-up questions, such as `¿y sin mascota?` and `and how many pets?`.
 extension Interpretation {
-    /// This question, completed by an earlier one if it needs that.
+    /// Returns this interpretation, completed with terms of the earlier question if this question is a follow-up.
     func following(_ earlier: Interpretation) -> Interpretation {
         let isFragment = question.terms.allSatisfy { $0.slot != nil }
-        // `How much is it with a pet?` lacks the place, and doesn't ask for all places.
+        // `How much is it with a pet?` omits the place. The question does not ask about all destinations.
         let lacksPlace = question.places.isEmpty && !question.has(.destinations, .place, .cheapest, .mostExpensive)
         let isAboutAll = if case .destinations = request { lacksPlace } else { false }
         let lacksOnlyPlace = !question.terms.contains(where: \.isUnknown) && lacksPlace
@@ -13,13 +13,13 @@ extension Interpretation {
         let replaced = Set(question.terms.compactMap(\.slot))
         let kept = earlier.question.terms.filter { term in
             if keepsOrigin(term, of: earlier) { return true }
-            // A new place also replaces one that was unknown.
+            // A new place also replaces an unrecognized place in the earlier question.
             let slot = term.isUnknown && term.preposition == .to ? .place : term.slot
             return slot.map { !replaced.contains($0) } ?? true
         }
         let merged = joined(to: kept, features: earlier.question.features)
         if isFragment { return merged.request == nil && request != nil ? self : merged }
-        // A question with a subject of its own keeps the circumstances only.
+        // A follow-up with its own subject inherits only the context: the place, period, id and grouping.
         let hasQuantity = question.has(.number, .amount)
         let context = kept.filter { [.place, .period, .id, .group].contains($0.slot) }
         let quantity = kept.filter { $0.isAbout(.number) && !hasQuantity }
@@ -31,7 +31,8 @@ extension Interpretation {
         return candidates.first { $0.request != nil } ?? self
     }
 
-    /// `and to Leticia?` replaces the destination of a price, but not the origin.
+    /// Whether a term is the origin of an earlier price question and still applies. `and to Leticia?` replaces the
+    /// destination, but not the origin.
     private func keepsOrigin(_ term: Term, of earlier: Interpretation) -> Bool {
         guard case .price = earlier.request, let origin = term.place, term.preposition == .from else { return false }
         return !question.terms.contains { $0.place == origin || ($0.place != nil && $0.preposition == .from) }

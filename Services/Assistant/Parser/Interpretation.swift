@@ -1,15 +1,15 @@
 import CarameloContract
 
-/// What the rules make of the last question of a conversation.
+/// The result of parsing the last question of a conversation with the rules, once for each topic.
 struct Interpretation: Sendable {
-    /// The most terms of a question that can go on from another.
+    /// A question with more terms than this is never treated as a follow-up.
     private static let maxFollowUpTerms = 12
 
     let question: TokenizedQuestion
-    /// One for each topic, in the topics' order.
+    /// One attempt for each topic, in the order of `Topic.allCases`.
     let attempts: [ParseAttempt]
 
-    /// Nil if the question is not understood.
+    /// The request of the first successful attempt, or nil if the question is not understood.
     var request: Request? { attempts.lazy.compactMap(\.completeRequest).first }
 
     init(_ question: TokenizedQuestion) {
@@ -22,7 +22,7 @@ struct Interpretation: Sendable {
         var last = Interpretation(TokenizedQuestion(today: today))
         var earlier: Interpretation?
         for question in questions {
-            // `Thank you` doesn't end a conversation's subject.
+            // A message without terms, such as `Thank you`, does not reset the conversation's context.
             if !last.question.terms.isEmpty { earlier = last }
             last = Interpretation(TokenizedQuestion(question, places: places, currency: currency, today: today))
             if let earlier, 1...Self.maxFollowUpTerms ~= last.question.terms.count { last = last.following(earlier) }
@@ -30,23 +30,24 @@ struct Interpretation: Sendable {
         self = last
     }
 
-    /// The request of a topic that a model has chosen, where the rules find none. It must still read every term.
+    /// Returns the request for a topic that the model has chosen. The question needs no words that indicate the topic,
+    /// but the attempt must still have consumed every term.
     func request(as topic: Topic) -> Request? {
         attempts.first { $0.topic == topic && $0.unconsumed.isEmpty && !question.terms.isEmpty }?.request
     }
 
-    /// The attempts that have a request, the nearest first.
+    /// The attempts that have a request, closest to the question first.
     var nearest: [ParseAttempt] {
         attempts.filter { $0.request != nil }.enumerated().sorted { left, right in
             (left.element.distance, left.offset) < (right.element.distance, right.offset)
         }.map(\.element)
     }
 
-    /// The words that stand in the way of an answer.
+    /// The words that prevent an answer, which a refusal quotes.
     var unresolvedWords: [String] {
         let unknown = question.terms.filter(\.isUnknown)
         let nearest = nearest
-        // If nothing is left over, the known words don't make a question together.
+        // If no term is unknown or unconsumed, the combination of terms is the problem, so name them all.
         let candidates = [
             nearest.first(where: \.matchesTopic)?.unconsumed, unknown, nearest.first?.unconsumed, question.terms,
         ]
@@ -55,7 +56,8 @@ struct Interpretation: Sendable {
 }
 
 extension ParseAttempt {
-    /// How far the request is from the question: mostly, how many of its terms it leaves out.
+    /// The distance between the request and the question: a weighted count of the unconsumed terms, plus a penalty if
+    /// the topic does not match.
     fileprivate var distance: Int {
         func weight(_ term: Term) -> Int {
             if term.isAbout(.amount, .price, .will, .expectation) || term.id != nil || term.email != nil { return 4 }

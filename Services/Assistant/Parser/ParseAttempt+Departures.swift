@@ -1,6 +1,6 @@
 extension ParseAttempt {
-    /// Gives back the terms that ask who travels. Reports and forecasts count bookings by the day of the sale, and
-    /// know nothing about departures.
+    /// Puts back the terms that ask about travel instead of sales, so that the question is refused. Reports and
+    /// forecasts count bookings by the day of the sale, and have no data about departures.
     mutating func putBackTravelTerms() {
         let namesSales = question.has(.revenue, .selling, .booking, .summary)
         var terms = question.terms.filter { term in
@@ -9,7 +9,7 @@ extension ParseAttempt {
             return term.isAbout(.travel) && !meansSales
         }
         if !namesSales, countsTravellers {
-            // With travellers as their only object, `carry`, `llevar` and `take a flight` mean travel too.
+            // `carry`, `llevar` and `take a flight` also mean travel if travellers are their only object.
             terms += question.terms.filter { $0.isAbout(.making, .bringing, .flight) }
             if question.features.contains(.wentOrWas) {
                 terms += question.terms.filter { $0.place != nil && $0.preposition == .to }

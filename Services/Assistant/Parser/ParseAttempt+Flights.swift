@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension ParseAttempt {
-    /// Flights by destination and day of departure.
+    /// Parses a question about the flights to some destinations or on some days.
     mutating func flights() -> Request? {
         var flights = Request.Flights(places: consumePlaces(), days: nil)
         let isCount = consume(.number) && !question.has(.seats, .ticket)
@@ -9,7 +9,7 @@ extension ParseAttempt {
         flights.filter = consumeFilter()
         flights.days = consumeDepartures()
         if flights.days == nil, isCount, question.isPast, !isNext { flights.days = Period.beginning...question.today }
-        // Nobody knows which flight is the asker's.
+        // `my flight` is not consumed, because the assistant does not know who is asking.
         let nouns = consume { $0.isAbout(.flight, .ticket, .seats) && $0.isUnmodified && !$0.isPossessive }
         let namesSeveralFlights = nouns.contains { $0.isAbout(.flight) && $0.isPlural }
         let isFirst = consume(.first) || (isNext && !namesSeveralFlights)
@@ -25,7 +25,7 @@ extension ParseAttempt {
         let isAboutSeats =
             isNarrowed && question.has(.seats, .ticket, .travel) && !(question.isPast && question.has(.number))
         let isAboutDeparture = isNarrowed && question.terms.contains { $0.concepts == [.departure] }
-        // `Did the flight leave?` is not about those to come, and `how many fly` doesn't count flights.
+        // `Did the flight leave?` is not about upcoming flights, and `how many fly` does not count flights.
         let hasDays = !question.isPast || flights.days != nil || flights.filter == .cancelled
         let countsOthers = (isCount && !question.has(.flight)) || (question.has(.ticket) && question.isPast)
         matchesTopic = (isAboutFlights || isAboutSeats || isAboutDeparture) && hasDays && !countsOthers
@@ -46,7 +46,7 @@ extension ParseAttempt {
         guard let period = terms.first?.period else { return nil }
         if question.isPast { return period.past }
         let days = period.coming
-        // Looking ahead, `from Friday` has no end, and `until Friday` begins today.
+        // For upcoming flights, `from Friday` has no end, and `until Friday` begins today.
         let startsFromComingDay = terms.first?.preposition == .from && days.lowerBound >= question.today
         if days.upperBound == Period.end || startsFromComingDay {
             return period.nearestStart(to: question.today)...Period.end

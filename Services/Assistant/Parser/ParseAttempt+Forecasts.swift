@@ -1,12 +1,12 @@
 import CarameloContract
 
-/// Questions about what comes, and about what to do.
+/// Parses questions about forecasts, advice, recommendations and passengers' comments.
 extension ParseAttempt {
     mutating func forecast() -> Request? {
         let today = question.today
         let isAhead = question.has(.next) || question.terms.contains { $0.period?.daysAhead != nil }
         let isAboutSales = question.has(.booking, .people, .revenue, .selling, .customers, .summary)
-        // `How many bookings are there for next week?` asks for those that exist.
+        // `How many bookings are there for next week?` asks for existing bookings, not for a forecast.
         let isExpected = isAhead && !question.features.contains(.present)
         let isAboutFutureSales = isAboutSales && (question.has(.will) || isExpected)
         matchesTopic = !question.isPast && (question.has(.expectation) || isAboutFutureSales)
@@ -16,7 +16,8 @@ extension ParseAttempt {
             let days = period.coming
             let length = period.daysAhead ?? days.upperBound.daysSince1970 - today.daysSince1970 + 1
             let isOneDay = days.lowerBound == days.upperBound && period.daysAhead == nil && !options.isAboutRevenue
-            // A forecast begins today. For other days the nearest one reaches to their end.
+            // A forecast always begins today. If the period begins later, its term stays unconsumed, and the suggested
+            // forecast runs from today to the end of the period.
             if 1...Request.ForecastOptions.maxDays ~= length {
                 options.span = isOneDay ? .day(days.lowerBound) : .days(length)
                 let isExact = isOneDay || period.daysAhead != nil || days.lowerBound == Period.beginning
@@ -72,10 +73,10 @@ extension ParseAttempt {
 
     mutating func comments() -> Request? {
         let isAboutSomebody = !question.places.isEmpty || question.has(.people, .customers)
-        // `I have a complaint` asks for nothing.
+        // `I have a complaint` is not a question about comments.
         let comments = consume { $0.isAbout(.opinion) && $0.isUnmodified && $0.count == nil && !$0.isPossessive }
         let hasComments = !comments.isEmpty
-        // A report knows how many complain, but not about what.
+        // A report has the number of complaints, but not their subjects.
         if !question.has(.number) { putBack(comments.filter { $0.isAbout(.complaining) }) }
         let isNarrowed = isAboutSomebody || question.hasPeriod || question.has(.number, .average, .how, .summary)
         matchesTopic = (hasComments && isNarrowed) || (question.has(.saying) && isAboutSomebody)

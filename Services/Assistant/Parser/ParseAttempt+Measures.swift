@@ -1,8 +1,8 @@
-/// What a question about figures counts.
+/// Determines the measures, such as revenue or bookings, that a question about statistics asks for.
 extension ParseAttempt {
     struct NamedMeasure {
         let measure: Request.Measure
-        /// The terms that name it.
+        /// The terms that name the measure.
         let terms: [Term]
     }
 
@@ -11,8 +11,9 @@ extension ParseAttempt {
         .promotion, .children, .candies, .points, .customers, .cancelled, .refund, .rejected,
     ]
 
-    /// Takes the measures. Terms without `and` between them must name one measure together, or they stay unread:
-    /// a report has the sales and the bookings with a pet, but not the sales with a pet.
+    /// Consumes the terms that name measures. Terms that are not separated by `and` must together name one measure, or
+    /// they stay unconsumed. For example, a report has the sales, and the bookings with a pet, but not the sales with a
+    /// pet.
     mutating func consumeMeasures(for view: Request.Statistics.View) -> [NamedMeasure] {
         var groups: [[Term]] = []
         var startsGroup = true
@@ -28,11 +29,11 @@ extension ParseAttempt {
             // `How many candies, and what did they cost?`
             let isCost = group.has(.paying) && group.allSatisfy { $0.isAbout(.price, .amount) }
             let isCandyCost = isCost && counted.last?.measure == .candies
-            // In `with a pet and the promotion` the second half is no measure of its own.
+            // In `with a pet and the promotion`, both groups are conditions instead of measures.
             let isCondition = groups.count > 1 && group.first?.preposition == .with
             let usable = group.filter { isUsable($0, in: group, view) }
             guard !isCondition, let (measure, terms) = isCandyCost ? (.candies, group) : measure(of: usable) else {
-                // The terms stay unread, but tell which question is the nearest.
+                // The terms stay unconsumed, but their measure is kept for suggesting a similar question.
                 if let nearest = self.measure(of: group)?.0 {
                     counted.append(NamedMeasure(measure: nearest, terms: []))
                 }
@@ -44,15 +45,18 @@ extension ParseAttempt {
         return counted
     }
 
+    /// Whether a term can be part of a measure's name, given its preposition, its number and the other terms of its
+    /// group.
     private func isUsable(_ term: Term, in group: [Term], _ view: Request.Statistics.View) -> Bool {
         let belongsToUser = term.isPossessive && !term.isAbout(.revenue)
         if term.isAbout(.imperative) || belongsToUser { return false }
         let qualifiesGroup = term.preposition == .with || (term.preposition == nil && group.count > 1)
         if term.isAbout(.pet, .promotion, .children), qualifiesGroup {
-            // `with a child` is another booking than the child's.
+            // `with a child` is not usable, because it describes the companion's booking instead of the child's
+            // booking.
             return term.count ?? 1 == 1 && !(term.isAbout(.children) && term.preposition == .with) && isAllPets(term)
         }
-        // `Which customers …` and `a refund` ask for no figure.
+        // `Which customers …` and `a refund` do not ask for a statistic.
         let isThing =
             term.isAbout(.booking, .ticket, .people, .flight, .customers, .children, .pet, .promotion)
             || (term.isAbout(.cancelled, .rejected) && term == question.terms.first)
@@ -64,12 +68,12 @@ extension ParseAttempt {
         return isAllPets(term) && (Preposition.neutral.contains(term.preposition) || namesSource)
     }
 
-    /// `dogs and cats` stand for all pets, `dogs` don't.
+    /// False for a single species: `dogs and cats` stands for all pets, but `dogs` does not.
     private func isAllPets(_ term: Term) -> Bool {
         !term.isAbout(.species) || question.terms.count { $0.isAbout(.species) } > 1
     }
 
-    /// The nearest measure, and the terms that it accounts for.
+    /// Returns the measure that best matches a group of terms, and the terms that the measure accounts for.
     private func measure(of group: [Term]) -> (Request.Measure, [Term])? {
         func named(_ measure: Request.Measure, by concepts: Set<Concept>) -> (Request.Measure, [Term]) {
             (measure, group.filter { !$0.concepts.isDisjoint(with: concepts) })
@@ -77,10 +81,10 @@ extension ParseAttempt {
         let isCount = group.has(.number)
         let isMoney = !isCount && group.has(.amount, .revenue, .price)
         let bookings: Set<Concept> = [.number, .booking, .ticket, .people]
-        // Flights and seats are bookings only as `flights sold` or `flight bookings`.
+        // Flights and seats count as bookings only in phrases such as `flights sold` or `flight bookings`.
         let sold: Set<Concept> = group.has(.selling, .booking, .revenue, .people) ? [.flight, .seats, .selling] : []
         let money: Set<Concept> = [.amount, .revenue, .price, .booking, .ticket]
-        // `How many children got candies?` counts the children, which no report does.
+        // `How many children got candies?` counts children instead of candies, and no report has that number.
         let counted = isCount ? group.first { !$0.concepts.isSubset(of: [.number, .amount]) } : nil
         func isHead(_ concept: Concept) -> Bool { group.has(concept) && counted?.isAbout(concept) != false }
         if isHead(.candies) { return named(.candies, by: [.candies, .number, .amount, .price, .children, .people]) }
@@ -97,7 +101,7 @@ extension ParseAttempt {
         let isSalesAmount = group.has(.selling) && !isCount && !group.has(.booking, .ticket, .seats, .flight)
         if isMoney || isSalesAmount {
             let payers: Set<Concept> = group.has(.price) ? [.people, .customers] : []
-            // `How much did we spend?` is not what came in.
+            // `How much did we spend?` asks for expenses, not for revenue.
             let isExpense = group.has(.paying) && !group.has(.people, .customers) && !question.has(.average)
             return isExpense ? nil : named(.revenue, by: money.union(sold).union(payers))
         }

@@ -1,4 +1,4 @@
-/// Questions about fares and destinations.
+/// Parses questions about fares and destinations.
 extension ParseAttempt {
     private static let maxTravellers = 1_000
 
@@ -43,7 +43,7 @@ extension ParseAttempt {
             && question.terms.allSatisfy { $0.place != nil || ($0.isAbout(.pet) && $0.preposition == .with) }
     }
 
-    /// `the pet tax`, `el impuesto por mascota`, but not `the taxes with a pet`
+    /// True for `the pet tax` and `el impuesto por mascota`, but not for `the taxes with a pet`.
     private var asksForPetTax: Bool {
         zip(question.terms, question.terms.dropFirst()).contains { first, second in
             let pet = first.isAbout(.pet) ? first : second
@@ -52,6 +52,7 @@ extension ParseAttempt {
         }
     }
 
+    /// Determines whether the question asks for the total price, the taxes or the base fare.
     private mutating func consumePart() -> Request.Price.Part {
         let taxes = consume { $0.isAbout(.tax) && $0.count ?? 1 == 1 }
         if consume(.base) || taxes.contains(where: { $0.preposition == .without }) { return .fare }
@@ -60,7 +61,8 @@ extension ParseAttempt {
         return isIncluded ? .total : .tax
     }
 
-    /// `2 adults and 1 child`, `me and my daughter`, `para dos`
+    /// Determines the number of travellers from phrases such as `2 adults and 1 child`, `me and my daughter` and `para
+    /// dos`.
     private mutating func consumeParty(_ price: inout Request.Price) {
         let limits = 1...Self.maxTravellers
         let hasSpeaker = consume(.speaker)
@@ -73,10 +75,10 @@ extension ParseAttempt {
                 && (Preposition.neutral.contains(term.preposition) || term.preposition == .with)
         }
         if !people.isEmpty { consume(.party) }
-        // Who travels `with` somebody travels too.
+        // A user who travels `with` somebody is also a traveller.
         let speaker = hasSpeaker || people.first?.preposition == .with ? 1 : 0
         var travellers = people.isEmpty ? 1 : people.map(count).reduce(speaker, +)
-        // `2 tickets for 2 adults` are two.
+        // `2 tickets for 2 adults` means two travellers, not four.
         let tickets = consume(limit: 1) { term in
             term.isAbout(.ticket, .seats) && 2...Self.maxTravellers ~= term.count ?? 0
                 && (people.isEmpty || term.count == travellers)
@@ -85,17 +87,17 @@ extension ParseAttempt {
         if limits ~= travellers { price.travellers = travellers } else { putBack(people) }
     }
 
-    /// - Returns: the terms of the pets that come along.
+    /// Determines the number of pets, and returns the terms that name them.
     private mutating func consumePets(_ price: inout Request.Price) -> [Term] {
         let pets = consume {
             $0.isAbout(.pet) && $0.preposition != .without && $0.preposition != .from && $0.count != 0
         }
         if pets.isEmpty { consume(.pet, also: .without) }
-        // `a dog and a cat` are two, `a pet, my dog` is one.
+        // `a dog and a cat` means two pets, but `a pet, my dog` means one pet.
         let species = pets.filter { $0.isAbout(.species) }
         let count = (species.isEmpty ? pets : species).map { min($0.count ?? 1, Self.maxTravellers + 1) }.reduce(0, +)
         price.pets = min(count, price.travellers)
-        // A booking has one pet, and `dogs` doesn't say how many.
+        // Each traveller may bring one pet, and a plural such as `dogs` does not give the number.
         let isUncounted = pets.contains { $0.isPlural && $0.count == nil && ($0.isPossessive || price.travellers > 1) }
         if count > price.travellers || isUncounted { putBack(pets) }
         return pets

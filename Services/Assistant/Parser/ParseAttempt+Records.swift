@@ -1,8 +1,8 @@
-/// Questions about one customer, booking or flight.
+/// Parses questions about a single customer, booking or flight.
 extension ParseAttempt {
     mutating func customer() -> Request? {
         guard let email = consume(limit: 1, where: { $0.email != nil }).first?.email else { return nil }
-        // The reply counts bookings and doesn't list them.
+        // The reply to the customer query counts the bookings, but does not list them.
         let isCount = consume(.number, .total)
         matchesTopic = question.has(.points) || isCount || !question.has(.booking, .flight, .ticket, .travel, .amount)
         consume(.customers, .people, .points, .booking, .ticket, .flight, .travel, .status, .summary, .user, .making)
@@ -27,7 +27,7 @@ extension ParseAttempt {
         consume(.flight, .seats, also: .with)
         consume(.full, .available, .departure, .when, .status, .number, .place, .destinations, .travel, .how, .will)
         consume(.day, .total, .selling, .making, .user, .summary)
-        // The reply knows how many seats are taken, but not by whom, nor how many were given back.
+        // The reply has the number of taken seats, but neither the passengers nor the number of cancellations.
         if question.has(.number) { consume(.people, .booking) } else { consume(.cancelled) }
         if question.has(.number, .available) { consume(.ticket) }
         if question.has(.seats) { consume(.amount, .booking) }
@@ -39,7 +39,7 @@ extension ParseAttempt {
             .first?.id
     }
 
-    /// The last word before the id that says what it belongs to; nil if there is none.
+    /// The last term before the id that is about a booking or a flight, or nil if there is no such term.
     private var nounBeforeID: [Term]? {
         question.terms.prefix { $0.id == nil }.last { $0.isAbout(.booking, .flight) }.map { [$0] }
     }

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// Questions about the figures of the business.
+/// Parses questions about sales statistics.
 extension ParseAttempt {
     mutating func statistics() -> Request? {
         var statistics = Request.Statistics(measures: [], scope: consumeScope())
@@ -22,7 +22,7 @@ extension ParseAttempt {
         } else {
             putBackTravelTerms()
         }
-        // Only confirmed bookings count.
+        // The word `confirmed` adds nothing, because reports count only confirmed bookings.
         consume { $0.isAbout(.status) && $0.isUnmodified && $0.text.lowercased().hasPrefix("confirm") }
         matchesTopic = asksForStatistics(statistics, hasMeasures: !counted.isEmpty)
         return .statistics(statistics)
@@ -39,7 +39,8 @@ extension ParseAttempt {
             let asksHowItWent = question.has(.how) && (isFirstPersonPlural || namesPastPeriod)
             return question.has(.summary) || isCompared || asksForTotal || asksHowItWent
         }
-        // `How do I get a refund?`, `How much is the discount?` and `How many points for Cali?` ask for rules.
+        // `How do I get a refund?`, `How much is the discount?` and `How many points for Cali?` ask about the airline's
+        // rules, not about statistics.
         let isHistorical = question.isPast || question.hasPeriod || question.has(.total, .summary, .comparison)
         let isStock = statistics.measures.contains(.candies) && question.features.contains(.present)
         let asksForOwnQuantity = isFirstPersonPlural && question.has(.number, .amount) && !isStock
@@ -49,7 +50,8 @@ extension ParseAttempt {
         return question.has(.number) && question.has(.booking, .customers, .cancelled, .rejected, .people)
     }
 
-    /// `price to Cali on Saturday` and `how much to Cali on January 2` name the day of a journey, and no past sales.
+    /// Whether the question asks for the fare on the day of a journey instead of past sales, as in `price to Cali on
+    /// Saturday` or `how much to Cali on January 2`.
     private func asksForFareOnDay(_ statistics: Request.Statistics) -> Bool {
         let isMoney = statistics.measures.contains { [.revenue, .tax, .discounts].contains($0) }
         guard isMoney, question.hasPeriod, !question.isPast, !question.has(.revenue, .selling) else { return false }
@@ -61,7 +63,8 @@ extension ParseAttempt {
         return namesFare || (namesJourney && !isAboutBusiness)
     }
 
-    /// Drops the measures that the view or the scope doesn't have, and gives their terms back.
+    /// Drops the measures that the view or the scope does not support, and puts back their terms. If no measure
+    /// remains, a default is used.
     private mutating func restrictMeasures(_ statistics: inout Request.Statistics, _ counted: [NamedMeasure]) {
         var allowed = Set(Request.Measure.allCases)
         var limit = Int.max
@@ -80,6 +83,8 @@ extension ParseAttempt {
 
     // MARK: Groups and extremes
 
+    /// Determines how the report is presented: as totals, an average, a series, an extreme, a ranking, or by
+    /// destination. Sets a default period if the view needs a period.
     private mutating func consumeView(_ scope: inout Request.Scope) -> Request.Statistics.View {
         let isExtreme = question.has(.most, .least, .favourite)
         let isLeast = question.has(.least)
@@ -88,7 +93,7 @@ extension ParseAttempt {
         if consume(.average, also: .per) {
             guard let unitTerm, let unit = unitTerm.unit else {
                 let isPerBooking = consume(.booking, .ticket, .people, also: .per)
-                // `average sales` and `average bookings` don't say of what.
+                // `average sales` and `average bookings` are refused, because they do not say what to divide by.
                 let isAmountPerBooking = isPerBooking && question.has(.revenue, .selling, .amount)
                 let isAboutPrices = question.has(.price, .ticket) || isAmountPerBooking
                 if !isAboutPrices { putBack(question.terms.filter { $0.isAbout(.average) }) }
@@ -130,10 +135,10 @@ extension ParseAttempt {
                 && term.preposition != .without && term.preposition != .from
         }
         let bareNumber = consume(limit: 1) { 1...100 ~= $0.number ?? 0 && $0.preposition == nil }.first?.number
-        // `the most and the least`
+        // A ranking has only one direction, so `the most and the least` is refused.
         if isLeast { putBack(terms.filter { $0.isJoined && $0.isAbout(.most, .least, .favourite) }) }
         consume(.list)
-        // `the favourite of our customers`, but not `the most customers`
+        // Accept `the favourite of our customers`, but not `the most customers`.
         let isFavourite = !question.has(.most, .least)
         consume { $0.isAbout(.customers) && !$0.isInterrogative && (isFavourite || $0.preposition == .of) }
         let isPlural = terms.contains { $0.isAbout(.destinations) && $0.isPlural }
@@ -145,7 +150,7 @@ extension ParseAttempt {
         consume { !$0.concepts.isDisjoint(with: wanted) && $0.count ?? 1 == 1 && $0.preposition != .without }
     }
 
-    /// Without a period in the question, takes the last `count` units, this one included.
+    /// If the question has no period, uses the last `count` days, weeks or months, including the current one.
     private func setDefaultPeriod(_ scope: inout Request.Scope, count: Int, of unit: ReportUnit) {
         guard scope.periods.isEmpty else { return }
         let today = question.today
@@ -162,7 +167,7 @@ extension ParseAttempt {
 extension Term {
     var unit: ReportUnit? { isAbout(.day) ? .day : isAbout(.week) ? .week : isAbout(.month) ? .month : nil }
 
-    /// Whether a unit means each one: `per month`, `monthly`, `a month`, `al mes`.
+    /// Whether a unit of time means "for each", as in `per month`, `monthly`, `a month` and `al mes`.
     fileprivate var isRecurring: Bool {
         let word = text.lowercased()
         let followsArticle = count == 1 && preposition == nil

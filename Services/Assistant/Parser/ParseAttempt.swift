@@ -1,23 +1,27 @@
 import CarameloContract
 
-/// What questions can be about. The first topic that is meant and reads every term has the answer.
+/// The topics that a question can have, in order of precedence. The first topic that matches the question and consumes
+/// all its terms is used.
 enum Topic: CaseIterable, Sendable {
     case customer, booking, flight, candyStock, fareAdvice, comments, recommendation, price, flights, forecast
     case destinations, statistics
 }
 
-/// A question, read as one topic. The topic takes each term that its answer accounts for.
+/// An attempt to parse a question as one topic.
+///
+/// The topic's parser consumes each term that its request accounts for. The attempt succeeds only if no term remains,
+/// so that no part of a question is silently ignored.
 struct ParseAttempt: Sendable {
     let question: TokenizedQuestion
     let topic: Topic
     /// The terms that the request would ignore.
     private(set) var unconsumed: [Term]
-    /// The nearest request of this topic; nil if it lacks something that it needs, such as an id.
+    /// The request of this topic that is closest to the question, or nil if a required value such as an id is missing.
     private(set) var request: Request?
-    /// Whether the question has words that ask for this topic.
+    /// Whether the question has words that indicate this topic.
     var matchesTopic = false
 
-    /// The request, if it is the whole question.
+    /// The request, if the topic matches and all terms were consumed.
     var completeRequest: Request? { matchesTopic && unconsumed.isEmpty ? request : nil }
 
     init(_ question: TokenizedQuestion, as topic: Topic) {
@@ -43,8 +47,8 @@ struct ParseAttempt: Sendable {
         putBack(question.terms.filter { $0.isGuess && !unconsumed.contains($0) })
     }
 
-    /// Takes the terms that pass a test.
-    /// - Parameter limit: the maximum number to take.
+    /// Consumes and returns the terms that satisfy `test`.
+    /// - Parameter limit: the maximum number of terms to consume.
     @discardableResult mutating func consume(limit: Int = .max, where test: (Term) -> Bool) -> [Term] {
         let indices = unconsumed.indices.filter { test(unconsumed[$0]) }.prefix(limit)
         let taken = indices.map { unconsumed[$0] }
@@ -52,9 +56,9 @@ struct ParseAttempt: Sendable {
         return taken
     }
 
-    /// Takes the terms of these concepts, unless a preposition or a number turns their meaning.
-    /// - Parameter link: one such preposition that the topic accounts for.
-    /// - Returns: whether there were any.
+    /// Consumes the terms of these concepts, unless a preposition or a number modifies their meaning.
+    /// - Parameter preposition: a modifying preposition that the topic accounts for, and that is therefore allowed.
+    /// - Returns: whether any term was consumed.
     @discardableResult mutating func consume(_ concepts: Concept..., also preposition: Preposition? = nil) -> Bool {
         let taken = consume { term in
             var term = term
@@ -64,28 +68,30 @@ struct ParseAttempt: Sendable {
         return !taken.isEmpty
     }
 
-    /// Gives terms back that turn out to have no place in the request.
+    /// Marks terms as unconsumed again, because the request turns out not to account for them.
     mutating func putBack(_ terms: [Term]) { unconsumed += terms }
 
-    /// Takes the destinations. A place that somebody leaves from is none.
+    /// Consumes the destinations. A place after `from` is an origin, and is consumed only if `prepositions` allows it.
     mutating func consumePlaces(limit: Int = Request.maxQueries, also prepositions: Set<Preposition?> = []) -> [String]
     {
         consume(limit: limit) { $0.place != nil && Preposition.neutral.union(prepositions).contains($0.preposition) }
             .compactMap(\.place).distinct
     }
 
-    /// Takes the destinations and periods of a report, as many as its queries can cover.
+    /// Consumes the destinations and periods of a report, up to the number that ``Request/maxQueries`` queries can
+    /// cover.
     mutating func consumeScope() -> Request.Scope {
         let today = question.today
         let isComparison = question.has(.comparison)
-        // `ventas a septiembre` are those until September.
+        // `a` is allowed before a period only in comparisons, because `ventas a septiembre` means the sales until
+        // September.
         var prepositions: Set<Preposition?> =
             isComparison ? Preposition.neutral.union([.from, .with]) : [nil, .toward, .of, .within, .from]
-        // `¿Cuántas reservas hay para diciembre?` names the days of the journeys. A report has those of the sales.
+        // `¿Cuántas reservas hay para diciembre?` names travel dates, but a report has only the dates of sales.
         if question.features.contains(.present), !question.isPast, !question.has(.revenue) {
             prepositions.remove(.toward)
         }
-        // `Monday last week` are not two periods.
+        // Further periods need a conjunction or a comparison, because `Monday last week` is not two periods.
         let first = unconsumed.first { $0.period != nil }
         let areSeveral = isComparison || question.has(.most, .least, .favourite)
         let terms = consume(limit: Request.maxQueries) { term in
@@ -93,19 +99,19 @@ struct ParseAttempt: Sendable {
                 && (term == first || term.isJoined || areSeveral)
         }
         let periods = terms.compactMap { $0.period?.elapsed(by: today) }.distinct
-        // `revenue from Cali` is that of the destination, `passengers from Cali` are not those to it.
+        // `revenue from Cali` means the revenue of that destination, but `passengers from Cali` names an origin.
         let isMoney =
             question.has(.revenue, .tax) && !question.has(.flight, .travel, .ticket) && question.places.count == 1
         var others: Set<Preposition?> = isMoney ? [.from, .per] : []
         if isComparison || topic == .comments { others.insert(.with) }
         let places = consumePlaces(limit: Request.maxQueries / max(1, periods.count), also: others)
-        // A period that stays unread still belongs in the nearest question.
+        // An unconsumed period is still used in the suggested question.
         let nearest = unconsumed.compactMap { $0.period?.elapsed(by: today) }.prefix(1)
         return Request.Scope(places: places, periods: periods.isEmpty ? Array(nearest) : periods)
     }
 }
 
 extension Array where Element: Equatable {
-    /// Each element once, in the order of their first occurrence.
+    /// The elements without duplicates, in the order of their first occurrence.
     var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }

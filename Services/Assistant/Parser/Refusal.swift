@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Why a question is not answered, and the nearest questions that are.
+/// The reply to a question that is not understood: an explanation, and similar questions that can be answered.
 struct Refusal: Sendable {
     private static let maxSuggestions = 3
 
@@ -27,7 +27,8 @@ struct Refusal: Sendable {
         let related = nearest.filter { $0.matchesTopic || $0.consumesSubject }
         let commonRequests = Self.commonRequests(interpretation, destinations)
         let places = Places(destinations)
-        // A name may read as something else in a sentence. No such question is offered.
+        // Suggest only questions that parse back to the same request. A name in a sentence could be parsed as something
+        // else.
         let questions = ((chosen + related).compactMap(\.request) + commonRequests).distinct.lazy.compactMap {
             request in
             let question = wording.question(request)
@@ -37,7 +38,7 @@ struct Refusal: Sendable {
         suggestions = Array(Array(questions).prefix(Self.maxSuggestions))
     }
 
-    /// What is asked most, with the asker's places and days.
+    /// Returns commonly asked requests, with the places and periods of the user's question.
     private static func commonRequests(_ interpretation: Interpretation, _ destinations: [String]) -> [Request] {
         let question = interpretation.question
         func nearest(_ topics: Topic...) -> [Request] {
@@ -58,14 +59,14 @@ struct Refusal: Sendable {
 }
 
 extension ParseAttempt {
-    /// Whether it accounts for a word that says what the question is about.
+    /// Whether the attempt has consumed a term that names the subject of the question.
     fileprivate var consumesSubject: Bool {
         let subjects: Set<Concept> = [
             .price, .tax, .pet, .promotion, .flight, .ticket, .seats, .destinations, .people, .children, .customers,
             .booking, .cancelled, .refund, .rejected, .points, .candies, .revenue, .selling, .opinion,
         ]
         func count(_ terms: [Term]) -> Int { terms.count { !$0.concepts.isDisjoint(with: subjects) } }
-        // These have little to do with a question that doesn't ask for them.
+        // These topics make poor suggestions unless the question asks for them.
         let isUnrelated =
             [.fareAdvice, .recommendation, .forecast].contains(topic) || (topic == .comments && !question.has(.opinion))
             || (topic == .candyStock && !question.has(.candies))

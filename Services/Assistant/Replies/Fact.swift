@@ -2,14 +2,14 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// A query and its reply. An answer has no numbers but those of its facts.
+/// A query to another service, and its reply. An answer may contain only numbers from its facts or from the question.
 struct Fact: Sendable {
     let query: ServiceQuery
     /// The reply's body, a JSON object.
     let reply: [UInt8]
-    /// The departures of its flights in the local time of their origins, in the reply's order.
+    /// The departure times of the reply's flights, in the reply's order and in the time zone of each origin.
     private(set) var localDepartures: [WallTime] = []
-    /// Figures that were computed from the reply, such as an average. Amounts are in hundredths.
+    /// Values that were computed from the reply, such as an average. Amounts are in hundredths of the currency unit.
     var derived: [String: Int] = [:]
 
     init(query: ServiceQuery, reply: [UInt8]) {
@@ -17,7 +17,7 @@ struct Fact: Sendable {
         self.reply = reply
     }
 
-    /// The reply's result; nil for a refusal, or if it can't be read.
+    /// Decodes the reply. Returns nil if the query was refused or the reply can't be decoded.
     func value<Value: Decodable & Sendable>(_ type: Value.Type) -> Value? {
         // Lists may be longer than other messages.
         guard case .answered(let value) = try? JSON.decode(Answer<Value>.self, from: reply, limit: .max) else {
@@ -26,20 +26,20 @@ struct Fact: Sendable {
         return value
     }
 
-    /// Whether the reply says that there is no such thing.
+    /// Whether the reply has the code `not_found` or `unknown_destination`.
     var isNotFound: Bool {
         let code = (try? JSON.decode(CommandReply.self, from: reply))?.code
         return code == .notFound || code == .unknownDestination
     }
 
-    /// The query for the next page of a list of flights; nil after the last.
+    /// The query for the next page of a list of flights, or nil if there is no further page.
     var nextPage: ServiceQuery? {
         guard case .flights(let query) = query, let next = value(FlightList.self)?.next else { return nil }
         return .flights(FlightsQuery(destination: query.destination, days: query.days, after: next))
     }
 
-    /// The same fact with ``localDepartures``.
-    /// - Parameter clock: the time zone of origins that have none.
+    /// Returns a copy in which ``localDepartures`` is set.
+    /// - Parameter clock: the clock for origins that have no time zone.
     func localized(by clock: LocalClock) -> Fact {
         var departures: [(time: Timestamp, zone: String?)] = []
         switch query {

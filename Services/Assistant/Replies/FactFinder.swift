@@ -44,8 +44,9 @@ final class FactFinder: Sendable {
         cache.withLock { cache in cache.flatMap { $0.at + .seconds(30) > .now ? $0.fact : nil } }
     }
 
-    /// The booking with an id, or else with that number. If it was exchanged, the booking that continues it follows.
-    /// - Parameter first: the reply to the query for the id.
+    /// Finds the booking with this id or, failing that, with this booking number. If the booking was exchanged, the
+    /// facts of the bookings that replaced it follow.
+    /// - Parameter first: the reply to the query by id.
     func followBooking(_ id: String, from first: Fact) async throws(ClientError) -> [Fact] {
         var facts = [first]
         if first.isNotFound, let number = Int(id),
@@ -60,8 +61,8 @@ final class FactFinder: Sendable {
         return facts
     }
 
-    /// The fare to quote for each destination of a question about a price; empty for other questions.
-    /// - Parameter today: the date at the question's origin, if it names one.
+    /// Returns the fare to quote for each destination of a price request, or an empty dictionary for other requests.
+    /// - Parameter today: the date at the request's origin, if the request has an origin.
     func fareBases(of request: Request, today: Day) async throws(ClientError) -> [String: FareBasis] {
         guard case .price(let price) = request else { return [:] }
         var bases: [String: FareBasis] = [:]
@@ -70,7 +71,7 @@ final class FactFinder: Sendable {
             query.origin = price.origin
             switch await ask(ServiceQuery.flights(query)) {
             case .success(let fact): bases[place] = FareBasis(price, fact.value(FlightList.self))
-            // A broker user of 0.3 may ask for prices, but not for flights.
+            // With the broker permissions of release 0.3, the assistant may query prices, but not flights.
             case .failure(.refused): bases[place] = .standard
             case .failure(let error): throw error
             }

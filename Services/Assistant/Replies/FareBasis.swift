@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Which fare answers a question about the price to one destination.
+/// The fare on which the quote for one destination is based.
 enum FareBasis: Sendable, Equatable {
     /// The destination's fare, which applies to all upcoming flights.
     case uniform
@@ -37,8 +37,8 @@ enum FareBasis: Sendable, Equatable {
 }
 
 extension Wording {
-    /// The sentences that say which fares an answer is about.
-    /// - Parameter bases: by destination.
+    /// Returns the sentences that explain which fares an answer uses.
+    /// - Parameter bases: the fare basis of each destination.
     func fareNotes(_ request: Request, _ bases: [String: FareBasis]) -> [String] {
         switch request {
         case .price(let price): price.places.compactMap { note(bases[$0] ?? .standard, to: $0) }
@@ -69,7 +69,7 @@ extension Wording {
         }
     }
 
-    /// `flight AV10 from Bogotá to Cali`
+    /// Names a flight, such as `flight AV10 from Bogotá to Cali`.
     func name(of flight: Flight) -> String {
         let origin = flight.origin.map { localized(" from \($0)", " de \($0)") } ?? ""
         return localized("flight ", "el vuelo ") + flight.flightID + origin + to([flight.destination])

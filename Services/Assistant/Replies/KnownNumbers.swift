@@ -1,9 +1,10 @@
 import CarameloContract
 import CarameloLanguages
 
-/// The numbers that an answer may contain: those in its facts and in the question. Any other was made up by the model.
+/// The numbers that an answer may contain, which are the numbers in its facts and in the questions. Any other number
+/// was invented by the model.
 struct KnownNumbers {
-    /// In hundredths, so that amounts are found as well.
+    /// The numbers in hundredths, so that they can also be compared with amounts.
     private var values: Set<Int> = []
     /// The numbers as text, since an id may be too long for an `Int`.
     private var tokens: Set<String> = []
@@ -43,7 +44,7 @@ struct KnownNumbers {
         }
     }
 
-    /// Adds the numbers of a text, and each run of digits in it, as in a date.
+    /// Adds the numbers in a text, and also each run of digits separately, such as the parts of a date.
     private mutating func addNumbers(of text: String) {
         let digits = text.split { !$0.isASCII || !$0.isNumber }.map(String.init)
         for token in Self.tokens(text) + digits {

@@ -5,21 +5,22 @@ import CarameloTime
 extension Sentences {
     private static let maxFlights = 10
 
-    /// A flight of a reply.
+    /// A flight from a reply, with its local departure time.
     private struct Departure {
         let flight: Flight
         let time: WallTime
-        /// The position of its fact.
+        /// The index of the flight's fact in ``facts``.
         let index: Int
     }
 
-    /// When a flight leaves and whether it has room, or that it has left or is cancelled.
+    /// Describes when a flight leaves and whether it has free seats, or says that the flight has departed or is
+    /// cancelled.
     mutating func flight(_ result: Result<Flight>) -> String {
         let time = facts[result.index].localDepartures.first ?? WallTime(result.value.departsAt, offset: 0)
         return sentence(Departure(flight: result.value, time: time, index: result.index))
     }
 
-    /// The flights to each place. A place may have several facts, one for each page.
+    /// Describes the flights to each destination. A destination may have several facts, one for each page.
     mutating func flights(_ request: Request.Flights) -> String? {
         var texts: [String] = []
         for place in request.places.isEmpty ? [nil] : request.places as [String?] {
@@ -67,7 +68,7 @@ extension Sentences {
         return ([heading] + shown + more).joined(separator: " ")
     }
 
-    /// `on Friday, 4 December 2026 at 09:30 (UTC−5)`
+    /// Formats a departure time, such as `on Friday, 4 December 2026 at 09:30 (UTC−5)`.
     func when(_ time: WallTime) -> String {
         let day = words.long(time.day)
         let hour = "\(time.minute) (\(time.zone))"
@@ -96,7 +97,7 @@ extension Sentences {
         }
     }
 
-    /// The end of the sentence about the taken seats.
+    /// Returns the clause about held and free seats, which follows the number of taken seats.
     private mutating func availability(_ departure: Departure) -> String {
         let flight = departure.flight
         var held = ""
@@ -117,7 +118,8 @@ extension Sentences {
 }
 
 extension Request.Flights {
-    /// Whether a flight of these places and days is asked for. A cancelled one is listed, but is never the next.
+    /// Whether a flight passes the request's filter. Without a filter, cancelled flights are listed, but they are not
+    /// counted or reported as the next flight.
     func includes(_ flight: Flight) -> Bool {
         if days == nil, flight.status == .departed { return false }
         let isCancelled = flight.status == .cancelled

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Forecasts and advice.
+/// The sentences for forecasts and advice.
 extension Sentences {
     func forecast(_ result: Result<Forecast>, _ options: Request.ForecastOptions) -> String {
         let forecast = result.value
@@ -37,7 +37,7 @@ extension Sentences {
             "Compre \(buy) dulces para los próximos \(days) días; cuestan \(money(advice.candies.cost)).")
     }
 
-    /// - Parameter places: empty for all.
+    /// - Parameter places: the destinations to advise on, or an empty array for all destinations.
     func fareAdvice(_ advice: Advice, _ places: [String]) -> String {
         func names(_ kind: Advice.Kind) -> [String] {
             advice.fares.filter { $0.advice == kind && (places.isEmpty || places.contains($0.destination)) }

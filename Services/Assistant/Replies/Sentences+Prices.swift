@@ -5,7 +5,7 @@ extension Sentences {
     mutating func prices(_ price: Request.Price) -> String? {
         let quotes = facts.compactMap { $0.value(Quote.self) }
         guard quotes.count == facts.count else { return nil }
-        // A place has one quote, or two: with a pet and without.
+        // A destination has one quote, or two quotes if only some travellers have a pet.
         let step = quotes.count / price.places.count
         let texts = stride(from: 0, to: quotes.count, by: step).map { index in
             journey(price, first: quotes[index], last: quotes[index + step - 1], at: index)
@@ -13,9 +13,10 @@ extension Sentences {
         return texts.joined(separator: " ")
     }
 
+    /// Describes the price for all travellers to one destination. With a single quote, `first` and `last` are equal.
     /// - Parameters:
-    ///   - first: the quote of those with a pet, if there are any.
-    ///   - last: the quote of the others, if there are any.
+    ///   - first: the quote for the travellers with a pet.
+    ///   - last: the quote for the other travellers.
     private mutating func journey(_ price: Request.Price, first: Quote, last: Quote, at index: Int) -> String {
         let others = price.travellers - price.pets
         func sum(_ part: (Quote) -> Int) -> Int { part(first) * price.pets + part(last) * others }
@@ -99,7 +100,7 @@ extension Sentences {
         return destination.destination + localized(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
     }
 
-    /// The first twenty entries of a list, to the end of the sentence.
+    /// Joins the first 20 entries, mentions that there are others if so, and ends the sentence.
     func truncatedList(_ entries: [String]) -> String {
         entries.prefix(20).joined(separator: ", ")
             + (entries.count > 20 ? localized(", and others.", " y otros.") : ".")

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 
 extension Sentences {
-    /// The sentences of all reports, after a warning if the figures are being rebuilt.
+    /// Returns the sentences for all reports, preceded by a warning if the statistics are being rebuilt.
     mutating func reports(_ sentence: (inout Sentences, Result<Report>, ReportQuery) -> String) -> String? {
         let isRebuilding = facts.contains { $0.value(Report.self)?.rebuilding == true }
         let warning = localized(
@@ -36,7 +36,7 @@ extension Sentences {
         return heading(query) + text
     }
 
-    /// `Cali, in October 2026: `
+    /// Names a report's destination and period, such as `Cali, in October 2026: `.
     private func heading(_ query: ReportQuery) -> String {
         ((query.destination.map { "\($0), " } ?? "") + wording.period(query.days)).capitalisedFirst + ": "
     }
@@ -49,7 +49,7 @@ extension Sentences {
         func count(_ number: Int, _ english: String, _ spanish: String) -> String {
             words.count(number) + " " + localized(english, spanish)
         }
-        // A report by dates counts a cancellation on its own day.
+        // A report for a period counts each cancellation on the day of the cancellation.
         let cancelled = report.refunded?.count ?? report.bookingsCancelled
         let cancellations =
             cancelled == 1
@@ -100,7 +100,7 @@ extension Sentences {
             + " (\(statistics))."
     }
 
-    /// The average of a booking, or of a day, week or month.
+    /// Describes the average per booking, or per day, week or month.
     private mutating func average(
         _ result: Result<Report>, _ query: ReportQuery, _ unit: ReportUnit?, isMoney: Bool
     ) -> String {
@@ -127,7 +127,7 @@ extension Sentences {
 
     // MARK: Destinations
 
-    /// - Parameter count: how many of the best or worst to name; nil for all.
+    /// - Parameter count: the number of best or worst destinations to name, or nil for all destinations.
     private func ranking(_ report: Report, isMoney: Bool, count: Int?, isLeast: Bool) -> String {
         func value(_ line: Report.Line) -> Int { (isMoney ? line.collected : line.bookings) * (isLeast ? -1 : 1) }
         let lines = report.destinations.sorted { value($0) > value($1) }.prefix(count ?? .max).map { line in

@@ -1,25 +1,27 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Turns facts into the answer to a request. A figure that it computes is added to its fact.
+/// Builds the answer to a request from its facts. Each computed number is added to a fact with ``derive(_:_:at:)``, so
+/// that the facts account for the numbers in the answer.
 struct Sentences {
     let wording: Wording
     var facts: [Fact]
-    /// The currency of all amounts, as booking-intake's database has it. Not every reply names a currency.
+    /// The currency of all amounts, as stored in booking-intake's database. Not every reply names a currency.
     let currency: Currency
 
     var words: Words { wording.words }
 
     func localized(_ english: String, _ spanish: String) -> String { wording.localized(english, spanish) }
 
-    /// An amount to the hundredth: `EUR 89.90`. Pesos are named, and have no decimals if whole: `395,600 pesos`.
+    /// Formats an amount with two decimals, such as `EUR 89.90`. Colombian pesos are spelled out, and whole amounts of
+    /// pesos have no decimals: `395,600 pesos`.
     func money(_ hundredths: Int) -> String {
         let notation: Currency.Notation = words.language == .spanish ? .spanish : .english
         guard currency == .cop else { return currency.write(hundredths, notation) }
         return currency.number(hundredths, notation, isShort: hundredths.isMultiple(of: 100)) + " pesos"
     }
 
-    /// - Returns: nil if a reply can't be read.
+    /// Returns the text of the answer, or nil if a reply can't be read.
     mutating func answer(_ request: Request) -> String? {
         if facts.contains(where: \.isNotFound) { return notFound(request) }
         switch request {
@@ -41,13 +43,13 @@ struct Sentences {
         }
     }
 
-    /// A reply's result, and the position of its fact.
+    /// A decoded reply, and the index of its fact.
     struct Result<Value> {
         let value: Value
         let index: Int
     }
 
-    /// The sentences of all facts; nil if a reply can't be read.
+    /// Joins one sentence for each fact. Returns nil if a reply can't be read.
     mutating func each<Value: Decodable & Sendable>(
         _ type: Value.Type, _ sentence: (inout Sentences, Result<Value>) -> String
     ) -> String? {
@@ -59,7 +61,7 @@ struct Sentences {
         return texts.joined(separator: " ")
     }
 
-    /// Adds a computed figure to a fact, and returns it.
+    /// Records a computed value in a fact, and returns the value.
     mutating func derive(_ name: String, _ value: Int, at index: Int) -> Int {
         facts[index].derived[name] = value
         return value

@@ -4,12 +4,12 @@ extension Request {
     /// The maximum number of queries for one question.
     static let maxQueries = 4
 
-    /// The queries that answer it.
-    /// - Parameter bases: for a price, the fare to quote for each destination.
+    /// Returns the queries that answer the request.
+    /// - Parameter bases: for a price request, the fare to quote for each destination.
     func queries(today: Day, bases: [String: FareBasis] = [:]) -> [ServiceQuery] {
         switch self {
         case .price(let price):
-            // Only those who bring a pet pay its tax.
+            // Travellers with and without a pet need separate quotes, because of the pet tax.
             let kinds = (price.pets > 0 ? [true] : []) + (price.pets < price.travellers ? [false] : [])
             return price.places.flatMap { place in
                 kinds.map { hasPet -> ServiceQuery in
@@ -62,6 +62,6 @@ extension Request.Statistics.View {
 }
 
 extension Array {
-    /// The elements; for none, one nil that stands for no filter.
+    /// The elements or, if the array is empty, a single nil that means "no filter".
     fileprivate var orAll: [Element?] { isEmpty ? [nil] : self }
 }

@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// A question that can be answered. The queries, the answer and `understood` are all made from it.
+/// The structured form of an answerable question. The queries, the answer and the restated question (`understood`) are
+/// all derived from the request.
 enum Request: Sendable, Equatable {
     case price(Price)
     /// The tax on a pet to these destinations.
@@ -12,11 +13,11 @@ enum Request: Sendable, Equatable {
     case customer(email: String)
     case statistics(Statistics)
     case comments(Scope)
-    /// The destination that most people chose in these days; nil for all time.
+    /// The most booked destination in this period, or of all time if the period is nil.
     case recommendation(ClosedRange<Day>?)
     case forecast(ForecastOptions)
     case candyStock
-    /// Which fares to change, of these destinations or of all.
+    /// Advice on fare changes for these destinations, or for all destinations if the array is empty.
     case fareAdvice([String])
 
     struct Price: Sendable, Equatable {
@@ -27,7 +28,7 @@ enum Request: Sendable, Equatable {
         var origin: String?
         var part = Part.total
         var travellers = 1
-        /// At most one for each traveller.
+        /// The number of pets, at most one for each traveller.
         var pets = 0
         var hasPromotion = false
     }
@@ -40,7 +41,7 @@ enum Request: Sendable, Equatable {
 
         /// Empty for all destinations.
         var places: [String]
-        /// The days of departure; nil for the flights that are still to come.
+        /// The days of departure, or nil for all upcoming flights.
         var days: ClosedRange<Day>?
         var view = View.list
         var filter = Filter.all
@@ -50,21 +51,22 @@ enum Request: Sendable, Equatable {
     struct Scope: Sendable, Equatable {
         /// Empty for all destinations.
         var places: [String] = []
-        /// Empty for all time. None reaches into the future.
+        /// Empty for all time. No period extends into the future.
         var periods: [ClosedRange<Day>] = []
     }
 
     struct Statistics: Sendable, Equatable {
-        /// The views from `extreme` on have one measure: takings or bookings.
+        /// How the statistics are presented. `extreme`, `average` and `ranking` have exactly one measure: revenue or
+        /// bookings.
         enum View: Sendable, Equatable {
             case totals
-            /// The figures of each day, week or month.
+            /// The statistics of each day, week or month.
             case series(ReportUnit)
-            /// The bookings and takings of each destination.
+            /// The bookings and revenue of each destination.
             case byDestination
             /// The best or worst day, week or month.
             case extreme(ReportUnit, isLeast: Bool)
-            /// The average of a day, week or month; without a unit, the takings of a booking.
+            /// The average per day, week or month. Without a unit, the average price of a booking.
             case average(ReportUnit?)
             /// The best or worst destinations.
             case ranking(count: Int, isLeast: Bool)
@@ -83,12 +85,12 @@ enum Request: Sendable, Equatable {
 
     struct ForecastOptions: Sendable, Equatable {
         enum Span: Sendable, Equatable {
-            /// So many days, today included.
+            /// A number of days, starting today.
             case days(Int)
             case day(Day)
         }
 
-        /// The most days of a forecast.
+        /// The maximum length of a forecast, in days.
         static let maxDays = 60
 
         var places: [String]

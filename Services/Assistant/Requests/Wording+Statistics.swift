@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension Wording {
-    /// The question about figures, without its places and days.
+    /// Phrases a statistics request as a question, without its places and periods.
     func statistics(_ statistics: Request.Statistics) -> String {
         let all = statistics.measures.map(question).joined(separator: localized(" and ", " y "))
         let isMoney = statistics.measures == [.revenue]
@@ -36,7 +36,7 @@ extension Wording {
         }
     }
 
-    /// `the most bookings`
+    /// Returns a superlative, such as `the most bookings`.
     func extreme(_ isMoney: Bool, _ isLeast: Bool) -> String {
         switch (isMoney, isLeast) {
         case (true, false): localized("the highest sales", "más ventas")
@@ -69,7 +69,7 @@ extension Wording {
 }
 
 extension Wording {
-    /// Says so if later cancellations reduce a figure of the answer.
+    /// Returns a note if the answer's statistics omit bookings that were cancelled or exchanged after the period.
     func reductionNotes(_ request: Request) -> [String] {
         guard case .statistics(let statistics) = request, !statistics.scope.periods.isEmpty else { return [] }
         let fixed: [Request.Measure] = [.revenue, .cancellations, .refunds, .rejections, .customers]

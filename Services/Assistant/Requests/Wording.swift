@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Words a request as a question, for `understood` and `suggestions`. Asked again, it gives the same request.
+/// Phrases a request as a question, for the reply's `understood` and `suggestions` fields. Parsing that question must
+/// produce the same request.
 struct Wording {
     let words: Words
     let today: Day
@@ -118,7 +119,7 @@ struct Wording {
 
     // MARK: Places and days
 
-    /// ` to Cali and Leticia`; empty for no places.
+    /// Returns a phrase such as ` to Cali and Leticia`, or an empty string if there are no places.
     func to(_ places: [String]) -> String { list(places, after: localized("to", "a")) }
 
     private func list(_ places: [String], after preposition: String) -> String {
@@ -129,7 +130,7 @@ struct Wording {
         periods.map { " " + period($0) }.joined(separator: localized(" and", " y"))
     }
 
-    /// `from 9 to 15 November 2026`, `in November 2026`; `in all` for nil.
+    /// Formats a period, such as `from 9 to 15 November 2026` or `in November 2026`. Returns `in all` for nil.
     func period(_ days: ClosedRange<Day>?) -> String {
         guard let days else { return localized("in all", "en total") }
         let first = words.date(days.lowerBound)

@@ -1,6 +1,6 @@
-/// What a word or a phrase is about.
+/// The meaning of a word or phrase, independent of its language. ``Vocabulary`` maps words to concepts.
 enum Concept: Sendable {
-    // What is asked for.
+    // Question words.
     /// How much.
     case amount
     /// How many.
@@ -9,45 +9,45 @@ enum Concept: Sendable {
 
     // Prices.
     case price, base, tax, pet, promotion, saving, cheapest, mostExpensive
-    /// One kind of pet. The statistics don't tell them apart.
+    /// A specific kind of pet, such as `dog`. The statistics do not distinguish species.
     case species
     /// Taking something along.
     case bringing
 
     // Flights.
     case flight, ticket, seats, full, available, departure, travel, destinations, first
-    /// A noun of travel, which may also name what is sold.
+    /// A noun such as `trip`, which may mean either travel or a sold booking.
     case journey
 
     // People and what they do.
     case people, adults, children, customers, booking, cancelled, refund, rejected, points, candies
-    /// The asker as one of the travellers: `me and 2 children`.
+    /// The user as one of the travellers: `me and 2 children`.
     case speaker
-    /// Those whose number follows: `a family of 4`, `somos 4`.
+    /// A group whose size follows: `a family of 4`, `somos 4`.
     case party
-    /// What the asker has or may do: `do I`, `puedo`. The statistics don't know that.
+    /// What the user has or may do: `do I`, `puedo`. The statistics have no such information.
     case user
-    /// A verb that may tell the assistant to do something, which it never does.
+    /// A verb that may be a command, such as `book` or `cancel`. The assistant never executes commands.
     case imperative
 
     // The business.
-    /// Money that came in.
+    /// Money that the airline received.
     case revenue
     case selling
-    /// A verb whose object gives the meaning: `make`, `generar`.
+    /// A generic verb whose meaning depends on its object: `make`, `generar`.
     case making
-    /// Money that somebody gives. It came in only if that is a customer.
+    /// A payment, which is revenue only if a customer pays.
     case paying
     case opinion, complaining, saying, recommendation
 
     // Comparisons and groups.
     case comparison, most, least, favourite, average, day, week, month
 
-    // What comes.
+    // The future, and advice.
     case next, expectation, will, shouldDo, supply, adjusting, advice
 }
 
-/// How a preposition ties a term to the rest of the question.
+/// The meaning of the preposition that precedes a term, independent of its language.
 enum Preposition: Sendable {
     /// `to`, `a`
     case to
@@ -56,10 +56,11 @@ enum Preposition: Sendable {
     case of, within
     case from, with, without, per
 
-    /// The links that change nothing unless a topic gives them a meaning. Every other one must be read.
+    /// The prepositions that do not modify a term's meaning unless a topic interprets them. A topic must explicitly
+    /// account for any other preposition.
     static let neutral: Set<Preposition?> = [nil, .to, .toward, .of, .within]
 
-    /// The link that a word begins.
+    /// Looks up a normalized word. Returns nil if the word is not a known preposition.
     init?(_ word: String) {
         guard let preposition = Self.words[word] else { return nil }
         self = preposition

@@ -2,9 +2,10 @@ import CarameloContract
 
 /// Recognises the installation's currency in a text.
 ///
-/// In a question, any other currency remains an unknown word. So the question is refused, and nothing is converted.
+/// Any other currency in a question remains an unknown word, so the question is refused. Amounts are never converted.
 struct CurrencyNames {
-    /// The English and Spanish names and the signs, with the currencies that have them. Every currency has its code.
+    /// The English and Spanish names and the symbols of currencies, each with the codes of the currencies that it can
+    /// mean. Every currency is also recognised by its code.
     private static let names: [(words: [String], codes: [String])] = [
         ("pesos", "ARS COP CUP DOP MXN PHP UYU"),
         ("euro euros €", "EUR"),
@@ -26,9 +27,9 @@ struct CurrencyNames {
         !namesOwn(word) && (Currency(word.text) != nil || Self.names.contains { $0.words.contains(word.folded) })
     }
 
-    /// Reads words that only ask for amounts in the installation's currency: `in euros`, or a final `EUR` or `€`.
-    /// The currency in `for 100 €` and `how many euros` is part of the question, and is not read.
-    /// - Returns: the number of these words; nil if none begin at the index.
+    /// Recognises words that merely ask for amounts in the installation's currency, and can be skipped: `in euros`, or
+    /// a final `EUR` or `€`. The currency in `for 100 €` or `how many euros` affects the meaning, and is not skipped.
+    /// - Returns: the number of words to skip, or nil if no such phrase begins at `index`.
     func lengthOfUnit(at index: Int, of words: [Word]) -> Int? {
         let position = Self.isPreposition(words[index]) ? index + 1 : index
         guard position > 0, position < words.count, namesOwn(words[position]) else { return nil }

@@ -1,10 +1,11 @@
 import CarameloLanguages
 
-/// Articles, pronouns, auxiliaries, greetings and the other words that mean nothing by themselves.
+/// The stop words: articles, pronouns, auxiliaries, greetings and other words that carry no meaning by themselves.
 enum FunctionWords {
+    /// Whether a word can be ignored in either language. Modifiers such as `without` can't be ignored.
     static func contains(_ word: String) -> Bool { english.contains(word) || spanish.contains(word) }
 
-    /// Whether a word belongs to a language's closed classes, whether or not it turns a meaning.
+    /// Whether a word is a function word of this language, including the modifiers.
     static func has(_ word: String, in language: Language) -> Bool {
         language == .spanish ? allSpanish.contains(word) : allEnglish.contains(word)
     }
@@ -14,7 +15,8 @@ enum FunctionWords {
     private static let english = allEnglish.subtracting(modifiers)
     private static let spanish = allSpanish.subtracting(modifiers)
 
-    /// These turn a meaning. A question with one is answered only if a ``Preposition``, a period or a concept reads it.
+    /// Function words that change the meaning of a question. A question with such a word is answered only if the word
+    /// is recognised as a ``Preposition``, as part of a period, or as a concept.
     private static let modifiers = Set(
         """
         from until with by each against between through before after above below under off up down again further once
@@ -57,7 +59,7 @@ enum FunctionWords {
         tenidos tenidas tened
         """
 
-    // What Snowball leaves out of the same classes, then greetings, courtesies, and the verbs that only ask.
+    // Function words that Snowball omits, followed by greetings, courtesies, and verbs that only introduce a request.
     private static let moreEnglish = """
         us mine would could might may shall must ought anything something everything anyone anybody someone somebody
         every whether also still yet already ever even really quite well actually currently exactly approximately

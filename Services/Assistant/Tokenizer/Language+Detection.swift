@@ -1,7 +1,8 @@
 import CarameloLanguages
 
 extension Language {
-    /// The language of the last question that shows one. Spanish is the default.
+    /// Detects the language of the latest question that has more words of one language than of the other. The default
+    /// is Spanish.
     static func of(_ questions: [String]) -> Language {
         for question in questions.reversed() {
             let words = Word.of(question).map(\.folded)

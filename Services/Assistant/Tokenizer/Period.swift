@@ -1,21 +1,23 @@
 import CarameloContract
 
-/// The days that a question names. `December` is the last one for sales, and the next one for flights.
+/// A range of days that a question names. A phrase such as `December` has two interpretations: the latest December for
+/// sales, and the next December for flights.
 struct Period: Sendable, Equatable {
-    /// The first day of `until September`.
+    /// The lower bound of periods without a start, such as `until September`.
     static let beginning = Day(of: Timestamp(milliseconds: 946_684_800_000))
-    /// The last day of `since September`.
+    /// The upper bound of periods without an end, such as `since September`.
     static let end = Day(of: Timestamp(milliseconds: 32_503_593_600_000))
 
-    /// The days, where the question looks back.
+    /// The days if the question is about the past.
     let past: ClosedRange<Day>
-    /// The days, where the question looks ahead.
+    /// The days if the question is about the future.
     let coming: ClosedRange<Day>
-    /// The length of `next week` or `the next 14 days`, for a forecast, which begins today.
+    /// The length in days of a phrase such as `next week` or `the next 14 days`. A forecast uses this length, because
+    /// forecasts always begin today.
     let daysAhead: Int?
 
-    /// The period that begins at a word, and how many words it has.
-    /// - Parameter isComparison: whether `between October and November` are two periods.
+    /// Returns the period that begins at the word `index`, and the number of words in the period.
+    /// - Parameter isComparison: whether `between October and November` means two periods instead of one range.
     static func at(_ index: Int, of words: [Word], today: Day, isComparison: Bool) -> (period: Period, length: Int)? {
         var back = PeriodReader(words, at: index, today: today, looksAhead: false, readsRanges: !isComparison)
         var ahead = PeriodReader(words, at: index, today: today, looksAhead: true, readsRanges: !isComparison)
@@ -24,22 +26,23 @@ struct Period: Sendable, Equatable {
         return (Period(past: past, coming: coming ?? past, daysAhead: back.daysAhead), back.index - index)
     }
 
-    /// The first day of a period without an end. A date without a year means its nearest occurrence, so that
-    /// `after December 30` does not begin a year later on the next day. A weekday always means the coming day.
+    /// Returns the first day of a period that has no end. A date without a year means its nearest occurrence, so that
+    /// `after December 30`, when asked on December 31, does not refer to the next year. A weekday always means the
+    /// coming day.
     func nearestStart(to today: Day) -> Day {
         let (earlier, later) = (past.lowerBound, coming.lowerBound)
         let isDate = earlier.advanced(by: 7) < later
         return isDate && today <= earlier.advanced(by: 182) ? earlier : later
     }
 
-    /// The days up to today; nil if all are still to come.
+    /// Returns the part of the period up to today, or nil if the whole period is in the future.
     func elapsed(by today: Day) -> ClosedRange<Day>? {
         past.lowerBound <= today ? past.lowerBound...min(past.upperBound, today) : nil
     }
 }
 
 extension Day {
-    /// The days from one to another; nil if one is missing, or they are in the wrong order.
+    /// Returns the range from `first` to `last`, or nil if a bound is nil or the bounds are in the wrong order.
     static func span(_ first: Day?, _ last: Day?) -> ClosedRange<Day>? {
         guard let first, let last, first <= last else { return nil }
         return first...last
@@ -49,7 +52,7 @@ extension Day {
     var wholeWeek: ClosedRange<Day> { advanced(by: -weekday)...advanced(by: 6 - weekday) }
     var wholeMonth: ClosedRange<Day> { advanced(by: 1 - day)...lastOfMonth }
 
-    /// Whole months, the first of them `offset` months after this day's.
+    /// Returns `count` whole months, starting `offset` months after this day's month.
     func months(_ count: Int, from offset: Int) -> ClosedRange<Day> {
         func first(_ offset: Int) -> Day {
             let months = year * 12 + month - 1 + offset

@@ -1,9 +1,10 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Periods that the calendar names.
+/// Parses calendar dates, weekdays, months, parts of a year, and years.
 extension PeriodReader {
-    /// Only English abbreviations are known: the Spanish `ago` and `set` are English words.
+    /// The month numbers by name. Only English abbreviations are recognised, because the Spanish abbreviations `ago`
+    /// and `set` are English words.
     private static let months = (1...12).reduce(into: Words.monthNumbers.merging(["sept": 9]) { $1 }) { months, month in
         months[Words(language: .english).name(ofMonth: month).prefix(3).lowercased()] = month
     }
@@ -16,7 +17,7 @@ extension PeriodReader {
         """)
     private static let years = 2000...2100
 
-    /// The position of each name in a list of synonyms, from 0.
+    /// Maps each name to the index of its group. Groups are separated by commas, and their synonyms by spaces.
     private static func numbered(_ lists: String) -> [String: Int] {
         let pairs = lists.split(separator: ",").enumerated().flatMap { number, names in
             String(names).entries.map { ($0, number) }
@@ -30,7 +31,8 @@ extension PeriodReader {
             ?? attempt { $0.dayAndMonth() } ?? attempt { $0.month() } ?? attempt { $0.wholeYear() }
     }
 
-    /// `2026-11-03`, or `3/11/2026` with the day first. The answer spells the month out.
+    /// Reads `2026-11-03`, or `3/11/2026` with the day first. The answer spells out the month, so that the user can
+    /// check the order.
     private mutating func inDigits() -> ClosedRange<Day>? {
         guard index < words.count else { return nil }
         let text = words[index].text
@@ -42,10 +44,10 @@ extension PeriodReader {
         return occurrence(in: parts.count == 3 ? parts[2] : nil) { Day(year: $0, month: month, day: day)?.asRange }
     }
 
-    /// `Friday`, `last Monday`, `el viernes 4 de diciembre`
+    /// Reads a weekday, such as `Friday`, `last Monday` or `el viernes 4 de diciembre`.
     private mutating func weekday() -> ClosedRange<Day>? {
         let before = direction()
-        // `los lunes` are all Mondays.
+        // `los lunes` means every Monday, which is not a single day.
         guard let weekday = Self.weekdays[word], wordBefore != "los" else { return nil }
         index += 1
         skip("the")
@@ -62,7 +64,7 @@ extension PeriodReader {
         return today.advanced(by: offset).asRange
     }
 
-    /// `Q3`, `tercer trimestre de 2025`, `the first half of the year`
+    /// Reads a quarter or a half year, such as `Q3`, `tercer trimestre de 2025` or `the first half of the year`.
     private mutating func partOfYear() -> ClosedRange<Day>? {
         var number = ["q1", "q2", "q3", "q4", "t1", "t2", "t3", "t4"].firstIndex(of: word).map { $0 % 4 }
         var length = 3
@@ -77,13 +79,13 @@ extension PeriodReader {
         guard let number, number * length < 12 else { return nil }
         var year = attempt { $0.year() }
         if year == nil, accept("of the year", "del ano") { year = today.year }
-        // `the first half of October`
+        // `the first half of October` is not a half year.
         var rest = self
         if year == nil, rest.accept("of"), rest.month() != nil { return nil }
         return occurrence(in: year) { Day(year: $0, month: 1, day: 1)?.months(length, from: number * length) }
     }
 
-    /// `3 de noviembre`, `the 3rd of November 2025`
+    /// Reads a date that begins with the day, such as `3 de noviembre` or `the 3rd of November 2025`.
     private mutating func dayAndMonth() -> ClosedRange<Day>? {
         skip("dia")
         guard let day = dayOfMonth() else { return nil }
@@ -94,7 +96,8 @@ extension PeriodReader {
         return occurrence(in: year) { Day(year: $0, month: month, day: day)?.asRange }
     }
 
-    /// `November`, `el mes de octubre pasado`, `November 3`, `November 3 to 9`
+    /// Reads a phrase that begins with a month, such as `November`, `el mes de octubre pasado`, `November 3` or
+    /// `November 3 to 9`.
     private mutating func month() -> ClosedRange<Day>? {
         _ = accept("mes de", "month of")
         let before = direction()
@@ -132,7 +135,7 @@ extension PeriodReader {
         return Day(year: year, month: 1, day: 1)?.months(12, from: 0)
     }
 
-    /// `3`, `1st`, `primero`, `twenty first`
+    /// Reads a day of the month, such as `3`, `1st`, `primero` or `twenty first`.
     mutating func dayOfMonth() -> Int? {
         guard index < words.count else { return nil }
         let suffix = word.drop(while: \.isNumber)
@@ -155,7 +158,8 @@ extension PeriodReader {
         return today.year + offset
     }
 
-    /// The days in the given year. Without one, the last that have begun, or the next that have not ended.
+    /// Returns the days in the given or implied year. Without a year, returns the latest occurrence that has begun or,
+    /// if ``looksAhead`` is true, the next occurrence that has not ended.
     private mutating func occurrence(in year: Int?, _ days: (Int) -> ClosedRange<Day>?) -> ClosedRange<Day>? {
         namedYear = year
         if let year = year ?? impliedYear { return days(year) }

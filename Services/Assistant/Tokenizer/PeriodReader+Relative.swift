@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// Periods that count from today.
+/// Parses periods that are relative to today.
 extension PeriodReader {
     private enum Unit: CaseIterable {
         case day, week, weekend, month, quarter, half, year
@@ -17,7 +17,7 @@ extension PeriodReader {
             }
         }
 
-        /// Its length in `the last 3 months`.
+        /// The unit's length in days, for phrases such as `the last 3 months`.
         var days: Int? { [Unit.day: 1, .week: 7, .month: 30, .year: 365][self] }
     }
 
@@ -39,7 +39,7 @@ extension PeriodReader {
         return !isMorning && accept("tomorrow", "manana") ? today.advanced(by: 1).asRange : nil
     }
 
-    /// `los últimos 7 días`, `the next two weeks`
+    /// Reads a number of units that end or begin today, such as `los últimos 7 días` or `the next two weeks`.
     private mutating func counted() -> ClosedRange<Day>? {
         let isPast = accept("ultimos", "ultimas", "last", "past", "previous")
         guard isPast || accept("proximos", "proximas", "siguientes", "next", "coming"), let count = count(),
@@ -50,14 +50,14 @@ extension PeriodReader {
         return today...today.advanced(by: count * length - 1)
     }
 
-    /// `hace 3 días`, `two weeks ago`
+    /// Reads a phrase such as `hace 3 días` or `two weeks ago`.
     private mutating func ago() -> ClosedRange<Day>? {
         let isSpanish = accept("hace")
         guard let count = count(), let unit = unit(), isSpanish || accept("ago") else { return nil }
         return whole(unit, -count)
     }
 
-    /// `last month`, `la semana que viene`
+    /// Reads the previous, current or next calendar unit, such as `last month` or `la semana que viene`.
     private mutating func adjacentUnit() -> ClosedRange<Day>? {
         var offset = direction()
         guard let unit = unit(), unit != .day else { return nil }
@@ -70,7 +70,7 @@ extension PeriodReader {
         return whole(unit, offset)
     }
 
-    /// `del mes`, `en lo que va del año`, `year to date`
+    /// Reads the current calendar unit in a phrase such as `del mes`, `en lo que va del año` or `year to date`.
     private mutating func currentUnit() -> ClosedRange<Day>? {
         if accept("ytd") { return whole(.year, 0) }
         let followsDay = Unit.day.names.contains(wordBefore)
@@ -110,7 +110,7 @@ extension PeriodReader {
         return nil
     }
 
-    /// The calendar's unit that lies `offset` units from today's.
+    /// Returns the whole calendar unit that is `offset` units after the unit that contains today.
     private func whole(_ unit: Unit, _ offset: Int) -> ClosedRange<Day> {
         func months(_ count: Int) -> ClosedRange<Day> {
             today.months(count, from: offset * count - (today.month - 1) % count)

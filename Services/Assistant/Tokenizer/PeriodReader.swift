@@ -1,8 +1,9 @@
 import CarameloContract
 
-/// Reads the days at one position of a question: `la semana pasada`, `until November`, `del 1 al 9 de julio`.
+/// A backtracking parser for the period at one position of a question, such as `la semana pasada`, `until November` or
+/// `del 1 al 9 de julio`.
 ///
-/// A method that finds nothing may leave ``index`` anywhere. ``attempt(_:)`` restores it.
+/// A method that fails may leave ``index`` anywhere. Call it through ``attempt(_:)`` to restore the position.
 struct PeriodReader {
     let words: [Word]
     let today: Day
@@ -12,9 +13,9 @@ struct PeriodReader {
     var index: Int
     /// See ``Period/daysAhead``.
     var daysAhead: Int?
-    /// The year of dates that name none, as the first in `from March to May 2025`.
+    /// The year for a date that has no year of its own, such as March in `from March to May 2025`.
     var impliedYear: Int?
-    /// The year that the last date has named.
+    /// The explicit year of the most recently parsed date.
     var namedYear: Int?
 
     init(_ words: [Word], at index: Int, today: Day, looksAhead: Bool, readsRanges: Bool) {
@@ -31,13 +32,13 @@ struct PeriodReader {
         return attempt { $0.openRange() } ?? attempt { $0.listed() }
     }
 
-    /// One period, which may be the end of a range.
+    /// Reads a single period, which may also be one end of a range.
     private mutating func singlePeriod() -> ClosedRange<Day>? {
         skip("el", "la", "los", "las", "the")
         return attempt { $0.relative() } ?? attempt { $0.date() }
     }
 
-    /// A period that may be one of several with a common year: `October and November 2025`.
+    /// Reads a period that may share its year with the following period, as in `October and November 2025`.
     private mutating func listed() -> ClosedRange<Day>? {
         var rest = self
         guard rest.singlePeriod() != nil else { return nil }
@@ -47,7 +48,7 @@ struct PeriodReader {
         return singlePeriod()
     }
 
-    /// `entre el 3 y el 9 de noviembre`, `from March to May`, `3 to 9 November`
+    /// Reads a range, such as `entre el 3 y el 9 de noviembre`, `from March to May` or `3 to 9 November`.
     private mutating func range() -> ClosedRange<Day>? {
         let isBetween = accept("entre", "between")
         if !isBetween { skip("desde", "since", "from", "del", "de") }
@@ -75,7 +76,8 @@ struct PeriodReader {
         }
         guard let start, start <= last.upperBound else { return nil }
         daysAhead = nil
-        // Both ends have no year, and only the first has come: `from 1 to 30 November` in mid-November.
+        // If no year is given and today is within the range, use the current occurrence. An example is `from 1 to 30
+        // November` in mid-November.
         if namedYear == nil, !looksAhead, let later = Self.aYearLater(start...last.upperBound) {
             first.impliedYear = nil
             if later.contains(today), later.upperBound > today, isBare || first.singlePeriod()?.lowerBound != start {
@@ -92,7 +94,7 @@ struct PeriodReader {
         return ends.count == 2 ? ends[0]...ends[1] : nil
     }
 
-    /// `since July`, `hasta septiembre`, `before Friday`, `from Monday on`
+    /// Reads a range with one open end, such as `since July`, `hasta septiembre`, `before Friday` or `from Monday on`.
     private mutating func openRange() -> ClosedRange<Day>? {
         defer { daysAhead = nil }
         if accept("desde", "since", "a partir de", "a partir del", "starting from", "starting") {
@@ -121,6 +123,7 @@ struct PeriodReader {
     /// The word before the current one; empty at the start.
     var wordBefore: String { index > 0 ? words[index - 1].folded : "" }
 
+    /// Runs `read`, and keeps its changes to the reader only if it returns a value.
     mutating func attempt<Value>(_ read: (inout PeriodReader) -> Value?) -> Value? {
         var reader = self
         guard let value = read(&reader) else { return nil }
@@ -128,7 +131,7 @@ struct PeriodReader {
         return value
     }
 
-    /// Advances past the first of these phrases that stands here.
+    /// Advances past the first phrase that matches at the current word. Returns whether any phrase matched.
     mutating func accept(_ phrases: String...) -> Bool {
         let first = word.utf8
         for phrase in phrases where !first.isEmpty && phrase.utf8.starts(with: first) {

@@ -2,7 +2,7 @@ import CarameloContract
 
 /// Finds the registered destinations in a question.
 struct Places {
-    /// The longest names first.
+    /// The destinations with their normalized words, longest name first.
     private let known: [(name: String, words: [String])]
 
     init(_ registered: [String]) {
@@ -10,7 +10,8 @@ struct Places {
             .filter { !$0.words.isEmpty }.sorted { $0.words.count > $1.words.count }
     }
 
-    /// The destination with which `words` begin. Only an unknown word is taken for a misspelled name.
+    /// Returns the destination at the start of `words`, and its number of words. Misspellings are tolerated, but only
+    /// in words that are not in the vocabulary.
     func place(at words: ArraySlice<Word>) -> (name: String, length: Int)? {
         let exact = known.first { words.prefix($0.words.count).map(\.folded) == $0.words }
         let found =

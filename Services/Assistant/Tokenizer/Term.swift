@@ -1,4 +1,5 @@
-/// A part of a question that has a meaning, with what the small words before it say about it.
+/// A token of a question: a meaningful word or phrase, together with the preposition, number and other function words
+/// that precede it.
 struct Term: Sendable, Equatable {
     enum Value: Sendable, Equatable {
         case place(String)
@@ -9,21 +10,22 @@ struct Term: Sendable, Equatable {
         case number(Int)
     }
 
-    /// As it was typed, with its number and a preposition that turns its meaning.
+    /// The term as it was typed, including its number and any modifying preposition.
     var text = ""
-    /// Nil for words of the vocabulary, and for unknown ones.
+    /// The literal value, or nil for vocabulary words and unknown words.
     var value: Value?
     var concepts: Set<Concept> = []
     var preposition: Preposition?
-    /// The number before it; 1 after an indefinite article.
+    /// The number before the term, or 1 after an indefinite article.
     var count: Int?
-    /// Whether it follows `which` or `qué`: the asker wants these things, not their number.
+    /// Whether the term follows `which` or `qué`, so that the user wants the items instead of their number.
     var isInterrogative = false
-    /// Whether it follows `my` or `mi`.
+    /// Whether the term follows `my` or `mi`.
     var isPossessive = false
-    /// Whether `and`, `or` or a comma stands between it and the term before.
+    /// Whether `and`, `or` or a comma separates the term from the previous term.
     var isJoined = false
-    /// Whether its concepts are those of a similar word. That is enough for a suggestion, but not for an answer.
+    /// Whether the concepts were guessed from a similar word. A guess is enough for a suggestion, but not for an
+    /// answer.
     var isGuess = false
 
     var isUnknown: Bool { value == nil && concepts.isEmpty }
@@ -36,7 +38,7 @@ struct Term: Sendable, Equatable {
 
     func isAbout(_ wanted: Concept...) -> Bool { !concepts.isDisjoint(with: wanted) }
 
-    /// Whether nothing before it turns its meaning, and it is no order.
+    /// Whether the term has no modifying preposition, has no number other than 1, and is not an imperative.
     var isUnmodified: Bool { Preposition.neutral.contains(preposition) && count ?? 1 == 1 && !isAbout(.imperative) }
 }
 

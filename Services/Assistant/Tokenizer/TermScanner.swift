@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Turns words into terms. Prepositions, numbers and articles go into the term that follows them.
+/// The tokenizer, which converts words into terms. Prepositions, numbers and articles become attributes of the
+/// following term.
 struct TermScanner {
     private(set) var terms: [Term] = []
     private(set) var features: Set<TokenizedQuestion.Feature> = []
@@ -13,9 +14,9 @@ struct TermScanner {
     private let isEnglish: Bool
     private let isComparison: Bool
     private var index = 0
-    /// What is known of the next term.
+    /// The attributes collected so far for the next term.
     private var next = Term()
-    /// The words of its link, its owner and its number.
+    /// The next term's preposition, possessive and number, as they appear in its text.
     private var prepositionWord = ""
     private var possessiveWord = ""
     private var numberWord: String?
@@ -40,8 +41,7 @@ struct TermScanner {
         endPhrase()
     }
 
-    /// Reads what stands at the current word.
-    /// - Returns: how many words that is.
+    /// Reads the token at the current word, and returns the number of words that were read.
     private mutating func step() -> Int {
         let word = words[index]
         if word.isEmail { return add(.email(word.text), length: 1) }
@@ -78,7 +78,7 @@ struct TermScanner {
         return 1
     }
 
-    /// Whether the current word means nothing by itself. That may depend on the word before it: `look up`, `all but`.
+    /// Whether the current word can be ignored. This may depend on the preceding word, as in `look up` and `all but`.
     private var isFunctionWord: Bool {
         let before = index > 0 ? words[index - 1].folded : ""
         switch words[index].folded {
@@ -105,7 +105,7 @@ struct TermScanner {
         features.formUnion(word.features(about: concepts))
     }
 
-    // MARK: The small words
+    // MARK: Function words
 
     private mutating func begin(_ preposition: Preposition, _ word: Word) {
         endPhrase()
@@ -132,16 +132,17 @@ struct TermScanner {
         }
     }
 
-    /// Keeps a number that no noun follows.
+    /// Emits a pending number as a separate term, because no noun follows the number.
     private mutating func endNumber() {
         guard let text = numberWord, let number = next.count else { return }
         numberWord = nil
         next.count = nil
-        // `Which one is cheaper?`
+        // Ignore the pronoun in `Which one is cheaper?`.
         if number != 1 || next.preposition != nil { append(text) { $0.value = .number(number) } }
     }
 
-    /// Keeps a preposition that turns a meaning but has no term: `Where do you fly from?`
+    /// Ends the current phrase. A modifying preposition without an object, as in `Where do you fly from?`, becomes an
+    /// unknown term.
     private mutating func endPhrase() {
         endNumber()
         if !Preposition.neutral.contains(next.preposition) { terms.append(Term(text: prepositionWord)) }
@@ -175,7 +176,7 @@ struct TermScanner {
             term.isPossessive ? possessiveWord : nil, numberWord, text,
         ]
         term.text = parts.compactMap(\.self).joined(separator: " ")
-        // In `without a pet or the promotion` one preposition has two terms.
+        // In `without a pet or the promotion`, the preposition applies to both terms.
         if term.isJoined, term.preposition == nil, let last = terms.last {
             let areOptions = last.isAbout(.pet, .promotion) && term.isAbout(.pet, .promotion)
             let arePlaces = last.place != nil && term.place != nil

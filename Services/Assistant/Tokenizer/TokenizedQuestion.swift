@@ -1,17 +1,17 @@
 import CarameloContract
 
-/// A question as a row of terms. Only words that mean nothing by themselves are missing from it.
+/// A question as a sequence of terms. Only words that carry no meaning by themselves are omitted.
 struct TokenizedQuestion: Sendable {
-    /// What the forms of verbs and pronouns say about the whole question.
+    /// A grammatical property of the whole question, derived from its verbs and pronouns.
     enum Feature: Sendable {
         case past
-        /// `there are`, `tenemos`: it is about what exists, not about what is expected.
+        /// The question is about existing facts instead of expectations: `there are`, `tenemos`.
         case present
         /// `fue` and `fueron` mean `went` before a destination, and `was` or `were` elsewhere.
         case wentOrWas
-        /// It is the business that asks: `we`, `vendimos`.
+        /// The user speaks for the airline: `we`, `vendimos`.
         case we
-        /// It goes on from the question before: `¿y sin mascota?`
+        /// The question continues the previous question: `¿y sin mascota?`
         case followUp
     }
 
@@ -22,7 +22,8 @@ struct TokenizedQuestion: Sendable {
     var places: [String] { terms.compactMap(\.place) }
     var hasPeriod: Bool { terms.contains { $0.period != nil } }
     var isPast: Bool { features.contains(.past) }
-    /// `I need` only introduces a question, except in `I need a refund` and `I need candies`.
+    /// The term for an introductory `I need`, which can be ignored. The phrase is not introductory in `I need a refund`
+    /// or `I need candies`.
     var opening: Term? {
         guard terms.count > 1, terms[0].isUnmodified, !terms[1].isAbout(.candies),
             terms[1].count == nil || terms[1].isAbout(.summary, .list, .expectation)
@@ -38,7 +39,7 @@ extension TokenizedQuestion {
         var scanner = TermScanner(question, places: places, currency: currency, today: today)
         scanner.scan()
         self.init(terms: scanner.terms, features: scanner.features, today: today)
-        // `How many did we book` is no order.
+        // In `How many did we book`, the verb is not an imperative.
         if has(.number, .most), isPast {
             for index in terms.indices { terms[index].concepts.remove(.imperative) }
         }
@@ -48,7 +49,7 @@ extension TokenizedQuestion {
             if terms[index].concepts == [.least] { terms[index].concepts = [.cheapest] }
             if terms[index].concepts == [.most], !has(.cheapest) { terms[index].concepts = [.mostExpensive] }
         }
-        // `los menores` are children, `menores ventas` are not.
+        // `los menores` means children, but `menores ventas` means the lowest sales.
         for index in terms.indices.dropLast() where terms[index].text.lowercased().hasSuffix("menores") {
             let noun = terms[index + 1]
             if noun.preposition == nil, !noun.isJoined, noun.isAbout(.revenue) { terms[index].concepts = [.least] }
@@ -56,7 +57,7 @@ extension TokenizedQuestion {
         markOrigins()
     }
 
-    /// `vuelos de Cali` and `Cali – Leticia` begin in Cali, although no word says `from`.
+    /// Marks origins that lack the word `from`, such as Cali in `vuelos de Cali` and `Cali – Leticia`.
     private mutating func markOrigins() {
         for index in terms.indices
         where terms[index].place != nil && Preposition.neutral.contains(terms[index].preposition) {

@@ -1,10 +1,10 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Finds what words are about.
+/// Maps English and Spanish words and phrases to concepts.
 ///
-/// In its lists `tax~` stands for a noun with its plural, `pay*` and `pagar*` for a verb with its regular forms, and
-/// `how_much` for a phrase. An entry without concepts is harmless.
+/// In the word lists, `tax~` stands for a noun and its plural, `pay*` or `pagar*` for a verb and its regular forms, and
+/// `how_much` for a phrase. An entry without concepts is ignored in a question.
 enum Vocabulary {
     struct Entry {
         let concepts: Set<Concept>
@@ -13,7 +13,7 @@ enum Vocabulary {
 
     private static let maxPhraseLength = 4
 
-    /// The entries as they are written, with the plurals. They take precedence over the forms of verbs.
+    /// The listed words and their plurals. These entries take precedence over conjugated verbs.
     private static let listed = table { word, _ in
         let base = String(word.prefix { $0 != "~" && $0 != "*" })
         return word.hasSuffix("~")
@@ -49,12 +49,12 @@ enum Vocabulary {
         return endings.entries.map { verb.dropLast(2) + $0 } + afterInfinitive.entries.map { verb + $0 }
     }
 
-    /// The entry of a word. A function word is no form of a verb: `entre` is not from `entrar`.
+    /// Looks up a word. A function word is never treated as a conjugated verb: `entre` is not a form of `entrar`.
     static func entry(of word: String) -> Entry? {
         listed[word] ?? (Language.allCases.contains { FunctionWords.has(word, in: $0) } ? nil : conjugated[word])
     }
 
-    /// The longest phrase of several words with which `words` begin.
+    /// Returns the longest listed phrase of two or more words at the start of `words`.
     static func phrase(at words: ArraySlice<Word>) -> (concepts: Set<Concept>, length: Int)? {
         for length in stride(from: min(maxPhraseLength, words.count), to: 1, by: -1) {
             let key = words.prefix(length).map(\.folded).joined(separator: "_")
@@ -63,15 +63,16 @@ enum Vocabulary {
         return nil
     }
 
-    /// The concepts of a misspelled word: those of the similar words, if these all agree.
-    /// - Returns: also whether that is only a guess. One replaced letter often turns a short word into another word,
-    ///   unless both letters sound the same.
+    /// Returns the concepts of a misspelled word, provided that all similar words have the same concepts.
+    ///
+    /// The result is only a guess for a short word with one replaced letter, because that is often a different word.
+    /// Letters that sound the same are an exception.
     static func concepts(near word: String) -> (concepts: Set<Concept>, isGuess: Bool) {
         guard word.utf8.count >= 5, !word.contains(where: \.isNumber) else { return ([], false) }
         let typed = word.utf8
         let similar = listed.filter { known, _ in
             guard typed.first == known.utf8.first else { return false }
-            // A short word with another ending or one more letter is mostly another word: `plant`, `vuelta`.
+            // A short word with a different ending or an extra letter is usually a different word: `plant`, `vuelta`.
             let hasSameShape = typed.last == known.utf8.last && typed.count <= known.utf8.count
             let isPlausible = typed.count > 6 || hasSameShape
             return isPlausible && Text.isNearly(word, known)

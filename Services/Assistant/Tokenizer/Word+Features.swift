@@ -6,7 +6,7 @@ extension Word {
     private static let present = Set("are have has hay tenemos tiene tienen van llevamos booked".entries)
     private static let we = Set("we our us nos nuestro nuestra nuestros nuestras".entries)
 
-    /// Whether it is a verb in the past tense. Participles such as `included` and `scheduled` are not.
+    /// Whether the word is a verb in the past tense. Participles such as `included` and `scheduled` do not count.
     func isPastVerb(about concepts: Set<Concept>) -> Bool {
         let isEvent = !concepts.isDisjoint(with: [.making, .revenue, .travel, .departure, .cancelled, .refund])
         let isEnglishPast = isEvent && folded.hasSuffix("ed")
@@ -18,10 +18,10 @@ extension Word {
             || isSpanishWeForm
     }
 
-    /// Whether it is a Spanish verb in the future tense, given that it is in the vocabulary.
+    /// Whether the word is a Spanish verb in the future tense. The result is valid only for words in the vocabulary.
     var isFutureVerb: Bool { ["aremos", "eremos", "ará", "erá", "arán", "erán"].contains(where: text.hasSuffix) }
 
-    /// What the word's form says about its question.
+    /// Returns the grammatical features that this word gives its question.
     func features(about concepts: Set<Concept>) -> Set<TokenizedQuestion.Feature> {
         var features: Set<TokenizedQuestion.Feature> = []
         if Self.pastAuxiliaries.contains(folded) || isPastVerb(about: concepts) { features.insert(.past) }

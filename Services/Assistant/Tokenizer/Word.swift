@@ -2,14 +2,14 @@ import CarameloContract
 
 /// A word of a question.
 struct Word: Sendable, Equatable {
-    /// As it was typed, without punctuation around it.
+    /// The word as it was typed, without surrounding punctuation.
     let text: String
-    /// Its letters and digits in lower case, without accents.
+    /// The normalized form: the letters and digits in lower case, without accents.
     let folded: String
     /// Whether a comma or the end of a sentence follows.
     var endsClause = false
 
-    /// Signs that count as words.
+    /// The symbols that are separate words.
     private static let signs = "%$€£<>"
     /// The nouns that a booking's id follows.
     static let bookingNouns: Set = ["booking", "reservation", "request", "reserva", "reservacion", "solicitud"]
@@ -50,12 +50,13 @@ struct Word: Sendable, Equatable {
 
     private static func isPunctuation(_ character: Character) -> Bool { !character.isLetter && !character.isNumber }
 
-    /// Whether the contract allows it as the id of a booking or a flight.
+    /// Whether the word is a valid id for a booking or a flight.
     var canBeID: Bool {
         text.utf8.count <= 64 && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) }
     }
 
-    /// Whether it is an id wherever it stands. It has digits and more, and is no quantity such as `9am` or `1.000`.
+    /// Whether the word is an id regardless of its context. Such a word mixes digits with other characters, and is not
+    /// a quantity such as `9am` or `1.000`.
     var isID: Bool {
         let unit = text.drop { $0.isNumber || $0 == "." }
         let isQuantity = unit.count <= 3 && unit.count < text.count && unit.allSatisfy(\.isLetter)
@@ -67,7 +68,8 @@ struct Word: Sendable, Equatable {
         return parts.count == 2 && !parts[0].isEmpty && parts[1].contains(".")
     }
 
-    /// A whole number in digits or in words. The Spanish `un` is left out, since it is an article.
+    /// The word's value if it is an integer, in digits or spelled out. The Spanish `un` is excluded, because it is an
+    /// article.
     var number: Int? { Int(text) ?? Self.numbers[folded] }
 
     private static let numbers = Dictionary(
@@ -80,6 +82,6 @@ struct Word: Sendable, Equatable {
 }
 
 extension String {
-    /// The entries of a list that is separated by white space.
+    /// The string split at white space.
     var entries: [String] { split(whereSeparator: \.isWhitespace).map(String.init) }
 }

@@ -24,7 +24,7 @@ import Testing
     }
 
     @Test(
-        "say that it is cancelled or gone, and nothing of room",
+        "say that a flight is cancelled or has departed, without mentioning free seats",
         arguments: [("cancelled", "is cancelled", "está cancelado"), ("departed", "departed on", "ya salió")])
     func ended(status: String, english: String, spanish: String) throws {
         let inEnglish = try sample.answer("When does flight F1 leave?", flight("F1", status)).text
@@ -34,14 +34,14 @@ import Testing
     }
 
     @Test(
-        "tell of its seats otherwise, also with the reply of an earlier or later release",
+        "describe the seats of a scheduled flight, even if its status is missing or unknown",
         arguments: ["scheduled", nil, "boarding"])
     func coming(status: String?) throws {
         let text = try sample.answer("Is flight F1 full?", flight("F1", status)).text
         #expect(text.hasSuffix("at 14:30 (UTC); 9 of its 9 seats are taken: it is full."))
     }
 
-    @Test("have the local day and hour, which stand in the fact")
+    @Test("give the local departure time, which is also added to the fact")
     func local() throws {
         let reply = flight("F7", nil, at: "2027-01-01T02:00")
         let (text, facts) = try sample.answer("¿Cuándo sale el vuelo F7?", reply, offset: -5 * 3600)
@@ -64,7 +64,7 @@ import Testing
         #expect(["F1", "F2", "F3", "F4"].filter { text.contains($0) } == ids, "\(text)")
     }
 
-    @Test("count cancelled flights, and say so if the list goes on")
+    @Test("count cancelled flights, and qualify the count if there are more pages")
     func counted() throws {
         let question = "¿Cuántos vuelos se cancelaron en noviembre?"
         #expect(try sample.answer(question, "{\(list)}").text == "Vuelos cancelados en noviembre de 2026: 1.")

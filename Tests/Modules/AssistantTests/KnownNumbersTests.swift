@@ -25,7 +25,7 @@ import Testing
     ])
     func rejects(text: String) { #expect(!known.containsAllNumbers(in: text)) }
 
-    @Test("ids of any length are read without harm, and known again", arguments: 1...40)
+    @Test("numeric ids of any length are recognised without an overflow", arguments: 1...40)
     func ids(length: Int) {
         for digit in ["1", "9"] {
             let id = String(repeating: digit, count: length)

@@ -5,20 +5,20 @@ import Testing
 
 @testable import CarameloAssistant
 
-/// Whether the rules understand what people ask, without any model.
+/// Tests the rule-based parser, without a model.
 @Suite("Questions") struct ParserTests {
     private let sample: Sample
 
     init() throws { sample = try Sample() }
 
-    /// A query's body. Fields that are false may be omitted, and so may the default number of days.
+    /// Normalizes a query's body, so that the expected body may omit false fields and the default number of days.
     private func normalizedBody(_ key: String, _ json: Data) throws -> NSDictionary {
         let body = try JSONSerialization.jsonObject(with: json) as? [String: Any] ?? [:]
         let filled = key == "query.forecast" ? body.merging(["days": 28]) { given, _ in given } : body
         return filled.filter { !($0.value is NSNull) && $0.value as? Bool != false } as NSDictionary
     }
 
-    @Test("are answered as they are meant, or refused with the question that is meant")
+    @Test("produce the expected request, or are refused with the expected suggestion")
     func understood() throws {
         let lines = try Sample.lines()
         #expect(lines.count > 200)
@@ -49,7 +49,7 @@ import Testing
     }
 
     @Test(
-        "are refused with the words that stand in the way",
+        "are refused with the words that could not be interpreted",
         arguments: [
             ("¿Cuánto vendimos a clientes con mascota en octubre?", "“con mascota”"),
             ("How much is a flight from Leticia?", "“from Leticia”"), ("How much is a hotel in Cali?", "“hotel”"),

@@ -5,8 +5,8 @@ import Testing
 
 @testable import CarameloAssistant
 
-/// What the assistant says it has understood, and what it suggests, can be asked in turn.
-@Suite("Understood and suggested questions") struct RestatementTests {
+/// Tests that restated and suggested questions parse back to their requests.
+@Suite("Restated and suggested questions") struct RestatementTests {
     private func check(_ questions: [String], _ sample: Sample) {
         let request = sample.interpret(questions).request
         for language in Language.allCases {
@@ -29,8 +29,8 @@ import Testing
         for line in try Sample.lines() { check(line.questions, sample) }
     }
 
-    /// A question that ended the service would also end it again with each redelivery.
-    @Test("do so after any change of a question's words")
+    /// This also checks for crashes: a question that crashed the service would crash it again at each redelivery.
+    @Test("give the same request again for randomly mutated questions")
     func expensiveChangedQuestions() throws {
         let sample = try Sample()
         let questions = try Sample.lines().flatMap(\.questions).map(\.entries)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloAssistant
 
-/// The day and the destinations of questions.txt.
+/// A test fixture that interprets and answers questions, by default with the date and destinations of questions.txt.
 struct Sample {
     static let destinations = ["San Andrés", "Cartagena", "Bogotá", "Medellín", "Cali", "Santa Marta", "Leticia"]
 
@@ -53,7 +53,7 @@ struct Sample {
         Refusal(interpret(questions), destinations: destinations, currency: currency, wording: wording(language))
     }
 
-    /// The answer to a question, from these replies to its queries. Each of its numbers must stand in the facts.
+    /// Answers a question, given the replies to its queries, and checks that every number in the answer is known.
     func answer(_ question: String, _ replies: String..., offset: Int = 0) throws -> (text: String, facts: [Fact]) {
         let request = try #require(interpret([question]).request)
         let queries = request.queries(today: today)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloAssistant
 
-@Suite("The sentences about prices and figures") struct StatisticsSentenceTests {
+@Suite("The sentences about prices and statistics") struct StatisticsSentenceTests {
     private let sample: Sample
 
     init() throws { sample = try Sample() }
