@@ -86,10 +86,14 @@ extension ParseAttempt {
         let money: Set<Concept> = [.amount, .revenue, .price, .booking, .ticket]
         // `How many children got candies?` counts children instead of candies, and no report has that number.
         let counted = isCount ? group.first { !$0.concepts.isSubset(of: [.number, .amount]) } : nil
-        func isHead(_ concept: Concept) -> Bool { group.has(concept) && counted?.isAbout(concept) != false }
-        if isHead(.candies) { return named(.candies, by: [.candies, .number, .amount, .price, .children, .people]) }
-        if isHead(.points) { return named(.points, by: [.points, .number, .amount, .customers]) }
-        if isHead(.tax) { return named(.tax, by: money.union(sold).union([.tax, .number, .people, .customers])) }
+        func isCountedNoun(_ concept: Concept) -> Bool { group.has(concept) && counted?.isAbout(concept) != false }
+        if isCountedNoun(.candies) {
+            return named(.candies, by: [.candies, .number, .amount, .price, .children, .people])
+        }
+        if isCountedNoun(.points) { return named(.points, by: [.points, .number, .amount, .customers]) }
+        if isCountedNoun(.tax) {
+            return named(.tax, by: money.union(sold).union([.tax, .number, .people, .customers]))
+        }
         if group.has(.refund) || (group.has(.cancelled) && isMoney) {
             return named(.refunds, by: money.union([.refund, .cancelled, .number]))
         }

@@ -12,7 +12,7 @@ extension ParseAttempt {
     }
 
     mutating func booking() -> Request? {
-        guard nounBeforeID?.has(.booking) != false, let id = consumeID() else { return nil }
+        guard nounBeforeID?.has(.booking) ?? true, let id = consumeID() else { return nil }
         matchesTopic = (nounBeforeID ?? question.terms).has(.booking, .ticket)
         consume(.booking, .ticket, also: .with)
         consume(.status, .price, .amount, .total, .cancelled, .rejected, .how, .list, .user, .number, .making, .summary)
@@ -22,7 +22,7 @@ extension ParseAttempt {
     }
 
     mutating func flight() -> Request? {
-        guard nounBeforeID?.has(.flight) != false, let id = consumeID() else { return nil }
+        guard nounBeforeID?.has(.flight) ?? true, let id = consumeID() else { return nil }
         matchesTopic = (nounBeforeID ?? question.terms).has(.flight, .seats, .departure, .full)
         consume(.flight, .seats, also: .with)
         consume(.full, .available, .departure, .when, .status, .number, .place, .destinations, .travel, .how, .will)

@@ -78,7 +78,8 @@ extension ParseAttempt {
         let kept = Array(statistics.measures.filter(allowed.contains).prefix(limit))
         putBack(counted.filter { !kept.contains($0.measure) }.flatMap(\.terms))
         let defaults: [Request.Measure] = limit == 1 || !counted.isEmpty ? [.bookings] : [.revenue, .bookings]
-        statistics.measures = !kept.isEmpty ? kept : statistics.view == .average(nil) ? [.revenue] : defaults
+        let fallback: [Request.Measure] = statistics.view == .average(nil) ? [.revenue] : defaults
+        statistics.measures = kept.isEmpty ? fallback : kept
     }
 
     // MARK: Groups and extremes
@@ -103,7 +104,8 @@ extension ParseAttempt {
             setDefaultPeriod(&scope, count: unit == .day ? 90 : unit == .week ? 52 : 12, of: unit)
             return .average(unit)
         }
-        if let unitTerm, let unit = unitTerm.unit, isExtreme ? !compares : unitTerm.isRecurring {
+        let splitsByUnit = isExtreme ? !compares : unitTerm?.isRecurring == true
+        if let unitTerm, let unit = unitTerm.unit, splitsByUnit {
             let days = isExtreme ? 90 : 30
             let weeksOrMonths = unit == .week && isExtreme ? 52 : 12
             setDefaultPeriod(&scope, count: unit == .day ? days : weeksOrMonths, of: unit)

@@ -19,7 +19,8 @@ extension LetterAPI {
             let scan = try log.withState { [next] in $0.scan(request.selection, back: next, limit: wanted) }
             let ids = try await completeScan(scan)
             let bodies = request.bodies == true ? try await bodies(of: ids, maxSize: Self.maxBodySize) : [:]
-            let found = try log.withState { state in state.indices(of: ids).map { (state.letters[$0], state.line($0)) }
+            let found = try log.withState { state in
+                state.indices(of: ids).map { (state.letters[$0], state.line($0)) }
             }
             next = scan.next
             for (entry, known) in found {

@@ -26,7 +26,7 @@ extension StoreState {
             found[entry.group] = group
             queues[entry.group, default: []].insert(entry.queue)
         }
-        for (index, queues) in queues { found[index]?.queues = queues.map { names[$0] }.sorted() }
+        for (group, queues) in queues { found[group]?.queues = queues.map { names[$0] }.sorted() }
         // The errors are truncated so that 50 groups fit into one message.
         for (group, index) in latest { found[group]?.detail = String(line(index).detail.unicodeScalars.prefix(120)) }
         let sorted = found.values.sorted { ($1.unresolved, $1.letters, $0.id) < ($0.unresolved, $0.letters, $1.id) }
