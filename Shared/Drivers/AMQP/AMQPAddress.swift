@@ -1,33 +1,35 @@
 import CarameloConnections
 
-/// One RabbitMQ node and its login, from an AMQP URL.
+/// The address of one RabbitMQ node, with the credentials and the virtual host to use.
+///
+/// Create an address with ``init(url:)``, or the addresses of a cluster with ``list(_:files:)``.
 public struct AMQPAddress: Sendable, Equatable {
-    /// Host name or address.
+    /// The node's host name or IP address. An IPv6 address has no brackets.
     public var host: String
-    /// TCP port.
+    /// The node's TCP port. If the URL has none, the port is 5672, or 5671 for `amqps`.
     public var port: Int
-    /// User name.
+    /// The broker user to log in as, without percent-encoding. If the URL has no login, the user is `guest`.
     public var user: String
-    /// Password; never part of a message for people.
+    /// The user's password, without percent-encoding. The library's error messages never include it.
     public var password: String
-    /// Virtual host, decoded.
+    /// The virtual host, without percent-encoding. If the URL has no path, the virtual host is `/`.
     public var vhost: String
-    /// Whether the connection is TLS (`amqps`).
+    /// Whether to connect with TLS (`amqps`). The server's certificate and host name are then always verified.
     public var isTLS: Bool
-    /// What a TLS connection is made with.
+    /// The certificate authorities and the client certificate for TLS. They are ignored unless ``isTLS`` is `true`.
     public var files = TLSFiles()
 
-    /// Host and port, for people.
+    /// The node as `host:port`. The text contains no credentials, so it is safe to log.
     public var authority: String { ServerURL.authority(host: host, port: port) }
 
-    /// Why an AMQP URL can't be used.
+    /// The error for an invalid AMQP URL. Its description never contains the password.
     public typealias Invalid = ServerURL.Invalid
 
-    /// The nodes of one cluster, from URLs separated by commas.
+    /// Parses a comma-separated list of AMQP URLs, one for each node of a cluster.
     /// - Parameters:
-    ///   - text: the URLs.
-    ///   - files: the files for TLS connections.
-    /// - Throws: ``Invalid`` if there is no URL, or one is not an AMQP URL.
+    ///   - text: the URLs. White space around each URL is ignored. A comma in a login must be written as `%2C`.
+    ///   - files: the TLS files to set in every address.
+    /// - Throws: ``Invalid`` if the list is empty, or if any URL is invalid.
     public static func list(_ text: String, files: TLSFiles = TLSFiles()) throws(Invalid) -> [AMQPAddress] {
         let urls = text.split(separator: ",", omittingEmptySubsequences: false).map { part in
             String(part.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
@@ -43,9 +45,10 @@ public struct AMQPAddress: Sendable, Equatable {
         }
     }
 
-    /// A node from `amqp[s]://[user[:password]@]host[:port][/vhost]`. The default vhost is `/`, and the default login
-    /// is `guest`.
-    /// - Throws: ``Invalid`` if the text has another form.
+    /// Parses `amqp[s]://[user[:password]@]host[:port][/vhost]`. The default virtual host is `/`, and the default user
+    /// and password are `guest`.
+    /// - Throws: ``Invalid`` if the URL has another form or has options, or if the user name or the virtual host is
+    ///   longer than 255 bytes.
     public init(url text: String) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["amqp", "amqps"])
         guard url.options == nil else {

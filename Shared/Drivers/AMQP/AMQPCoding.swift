@@ -1,24 +1,24 @@
 import CarameloCRabbitMQ
 
 extension String {
-    /// Copies a text of librabbitmq; see ``WireText``.
+    /// Copies a string from librabbitmq's memory, and preserves invalid UTF-8; see ``WireText``.
     @unsafe init(_ bytes: amqp_bytes_t) {
         self = unsafe WireText.text(UnsafeRawBufferPointer(start: bytes.bytes, count: bytes.len))
     }
 }
 
 extension Array where Element == UInt8 {
-    /// Copies bytes of librabbitmq.
+    /// Copies bytes from librabbitmq's memory.
     @unsafe init(_ bytes: amqp_bytes_t) {
         self = unsafe Array(UnsafeRawBufferPointer(start: bytes.bytes, count: bytes.len))
     }
 }
 
 extension AMQPValue {
-    /// How deep values may be nested. Deeper ones become `void`, because recursive code would exhaust a thread's stack.
+    /// The maximum nesting depth. Deeper values become `void`, because recursion would exhaust the thread's stack.
     private static let maxDepth = 100
 
-    /// Copies a value of librabbitmq.
+    /// Copies a field value from librabbitmq's memory.
     @unsafe init(_ field: amqp_field_value_t, depth: Int = 0) {
         guard depth < Self.maxDepth else {
             self = .void
@@ -52,7 +52,7 @@ extension AMQPValue {
 }
 
 extension AMQPTable {
-    /// Copies a table of librabbitmq.
+    /// Copies a field table from librabbitmq's memory.
     @unsafe init(_ table: amqp_table_t, depth: Int = 0) {
         self.init(minimumCapacity: Int(unsafe table.num_entries))
         for index in 0..<Int(unsafe table.num_entries) {
@@ -62,9 +62,10 @@ extension AMQPTable {
     }
 }
 
-/// A cache of the texts that most messages of a connection share. They are copied only when they change.
+/// Caches the properties that most messages on a connection have in common, so that a new string is allocated only when
+/// the value changes.
 struct TextCache {
-    /// The latest text of a property.
+    /// The most recent value of one property.
     struct Latest {
         private var latest = ""
 
@@ -82,7 +83,7 @@ struct TextCache {
 }
 
 extension AMQPMessage {
-    /// The properties of a message whose body follows.
+    /// Creates a message from a content header. The body is empty until the body frames are appended.
     @unsafe init(_ properties: amqp_basic_properties_t, bodySize: Int, _ textCache: inout TextCache) {
         self.init()
         body.reserveCapacity(bodySize)
@@ -106,7 +107,7 @@ extension AMQPMessage {
     }
 }
 
-/// Copies Swift values for C. The copies live until the next `recycle()`.
+/// A memory pool that holds C copies of Swift values for librabbitmq. The copies are valid until the next `recycle()`.
 @safe struct Arena: ~Copyable {
     private var pool = unsafe amqp_pool_t()
 
@@ -192,12 +193,12 @@ extension AMQPMessage {
         return unsafe amqp_array_t(num_entries: Int32(values.count), entries: entries)
     }
 
-    /// The properties for librabbitmq. The caller makes sure that short strings have at most 255 bytes.
+    /// Converts a message's properties for librabbitmq. The caller must ensure that no short string exceeds 255 bytes.
     @unsafe mutating func properties(_ message: AMQPMessage, _ appID: String?) -> amqp_basic_properties_t {
         var properties = unsafe amqp_basic_properties_t()
         var flags = AMQP_BASIC_DELIVERY_MODE_FLAG
         unsafe properties.delivery_mode = message.isPersistent ? 2 : 1
-        // Key paths would cost more than everything else here.
+        // A loop over key paths would be shorter, but slower than the rest of this method together.
         func set(_ text: String?, _ flag: Int32, _ field: inout amqp_bytes_t) {
             guard let text else { return }
             flags |= flag

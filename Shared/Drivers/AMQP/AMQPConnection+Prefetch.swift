@@ -8,13 +8,14 @@ extension AMQPConnection {
         return Int(version.prefix { $0 != "." }) ?? 0
     }
 
-    /// Some versions before RabbitMQ 4 crash the channel in `changePrefetch`.
+    /// Whether `changePrefetch` is safe to call. It crashes the channel in some versions before RabbitMQ 4.
     package var canChangePrefetch: Bool { majorVersion >= 4 }
 
-    /// Changes the prefetch of a quorum queue's consumer, whose unacknowledged messages still count.
+    /// Changes the prefetch of a quorum queue's consumer. Its unacknowledged messages count towards the new limit.
     ///
-    /// The prefetch is fixed when a consumer starts. But one that starts again with the same tag continues the
-    /// cancelled one. So the queue still requeues all its messages in their order, which it doesn't for two consumers.
+    /// A consumer's prefetch is fixed when the consumer starts, so this method cancels and restarts the consumer.
+    /// Because the tag stays the same, the queue treats both as one consumer, and still requeues all its messages in
+    /// their original order. With two separate consumers, that order would be lost.
     package mutating func changePrefetch(
         of tag: String, on queue: String, to prefetch: UInt16, channel: UInt16
     ) throws(AMQPError) {

@@ -11,9 +11,9 @@ import Glibc
 
     deinit { unsafe storage.deallocate() }
 
-    /// Adds a message.
-    /// - Parameter largestFrame: the frame size agreed with the broker.
-    /// - Returns: whether there was room for it.
+    /// Appends the frames of a `basic.publish` to the buffer.
+    /// - Parameter maxFrameSize: the frame size negotiated with the broker.
+    /// - Returns: `false` if the message does not fit into the buffer or exceeds the frame size.
     @unsafe mutating func add(
         _ method: inout amqp_basic_publish_t, _ properties: inout amqp_basic_properties_t, _ body: amqp_bytes_t,
         channel: UInt16, maxFrameSize: Int
@@ -25,7 +25,7 @@ import Glibc
     }
 
     /// Writes the buffer to the socket.
-    /// - Returns: `false` if the socket stays full for longer than the timeout of a method.
+    /// - Returns: `false` if a write fails, or if the socket stays full for longer than the RPC timeout.
     mutating func drain(into socket: Int32) -> Bool {
         var sent = 0
         while sent < used {
@@ -45,10 +45,10 @@ import Glibc
 }
 
 extension AMQPConnection {
-    /// Publishes a message. If confirms are on, ``next()`` returns its confirm.
+    /// Publishes a message. If the channel is in confirm mode, ``next()`` later returns the confirm.
     /// - Parameters:
     ///   - appID: the `app_id`, if the message has none.
-    ///   - isHeld: whether it may wait for further messages, until ``flush()``.
+    ///   - isHeld: whether the message may stay in the write buffer until the next ``flush()``.
     package mutating func publish(
         _ message: AMQPMessage, to exchange: String, routingKey: String, by appID: String? = nil, isMandatory: Bool,
         isHeld: Bool = false, channel: UInt16
@@ -63,8 +63,8 @@ extension AMQPConnection {
         var method = unsafe amqp_basic_publish_t(
             ticket: 0, exchange: arena.bytes(exchange), routing_key: arena.bytes(routingKey),
             mandatory: isMandatory ? 1 : 0, immediate: 0)
-        // Flush the buffer first if it is full. librabbitmq sends messages that are too large for it, and everything
-        // over TLS.
+        // If the buffer is full, flush it and try once more. Messages that still do not fit, and all messages over TLS,
+        // are sent directly by librabbitmq.
         var isAdded = false
         for _ in 1...2 where !isTLS && !isAdded {
             isAdded = unsafe message.body.withUnsafeBytes { body in
@@ -85,7 +85,7 @@ extension AMQPConnection {
         if !isHeld { try flush() }
     }
 
-    /// Sends the held messages. Call it before any other method.
+    /// Sends the buffered messages. Call it before any other AMQP method, which would otherwise overtake them.
     package mutating func flush() throws(AMQPError) {
         guard writeBuffer.used > 0 else { return }
         guard writeBuffer.drain(into: socket) else {

@@ -2,7 +2,7 @@ import CarameloCRabbitMQ
 import Glibc
 
 extension AMQPConnection {
-    /// A partly received message. It is a class so that the body grows in place.
+    /// A message whose frames have not all arrived. It is a class so that the body can grow without being copied.
     final class PartialMessage {
         enum Kind {
             case delivery(tag: UInt64, isRedelivered: Bool)
@@ -33,7 +33,8 @@ extension AMQPConnection {
         }
     }
 
-    /// The next frame's contents; `nil` if nothing more has arrived. Also sends heartbeats when due.
+    /// Returns the next message or notification without blocking; `nil` if none has arrived. Also sends heartbeats when
+    /// they are due.
     /// - Throws: ``AMQPError`` when the connection is lost or the broker closed it or one of its channels.
     package mutating func next() throws(AMQPError) -> AMQPIncoming? {
         while true {
@@ -49,7 +50,7 @@ extension AMQPConnection {
         }
     }
 
-    /// Waits for the next frame's contents; `nil` if nothing arrives before `deadline`.
+    /// Waits for the next message or notification; `nil` if none arrives before `deadline`.
     package mutating func next(before deadline: ContinuousClock.Instant) throws(AMQPError) -> AMQPIncoming? {
         while true {
             if let incoming = try next() { return incoming }
@@ -60,6 +61,7 @@ extension AMQPConnection {
         }
     }
 
+    /// Processes one frame. Returns `nil` if the frame is irrelevant, or if its message is still incomplete.
     private mutating func handle(_ frame: amqp_frame_t) throws(AMQPError) -> AMQPIncoming? {
         switch Int32(unsafe frame.frame_type) {
         case AMQP_FRAME_METHOD:
@@ -87,8 +89,8 @@ extension AMQPConnection {
     private mutating func finish(_ channel: UInt16) -> AMQPIncoming? {
         guard let finished = partial.removeValue(forKey: channel) else { return nil }
         unreleasedBytes += finished.message.body.count + 1_024
-        // Everything has been copied, so release librabbitmq's buffers. This is the only chance to do so while messages
-        // arrive without a pause, as when a whole stream is read.
+        // Everything has been copied, so release librabbitmq's buffers. While messages arrive without a pause, as when
+        // a whole stream is read, `next()` never reaches its own call to release them.
         if unreleasedBytes > 1 << 18, partial.isEmpty {
             unsafe amqp_maybe_release_buffers(state)
             unreleasedBytes = 0

@@ -7,33 +7,32 @@ import Glibc
 /// It is not thread-safe. No call waits longer than ``Limits/rpcSeconds``, or two heartbeats if the network is silent.
 @safe package struct AMQPConnection: ~Copyable {
     package enum Limits {
-        /// Seconds to connect and log in, and for each synchronous method.
+        /// The timeout, in seconds, for connecting, for logging in, and for each synchronous method.
         package static let rpcSeconds = 10
-        /// Seconds between heartbeats. The connection counts as lost after two without a reply.
+        /// The heartbeat interval in seconds. The connection counts as lost after two intervals without traffic.
         package static let heartbeatSeconds: Int32 = 10
     }
 
-    /// The frame size that we ask for, RabbitMQ's default; the broker may demand less.
+    /// The frame size that the client requests, which is RabbitMQ's default. The broker may negotiate a smaller size.
     static let defaultFrameSize = 131_072
 
     let state: amqp_connection_state_t
     let isTLS: Bool
     var arena: Arena
     var writeBuffer = WriteBuffer()
-    /// Messages whose header has arrived, but not yet the whole body, by channel.
+    /// The incomplete message of each channel.
     var partial: [UInt16: PartialMessage]
-    /// About how many bytes of received messages librabbitmq still keeps.
+    /// An estimate of the bytes of received messages that librabbitmq's buffers still hold.
     var unreleasedBytes = 0
-    /// Texts that most messages have in common.
     var textCache = TextCache()
 
     /// Connects and logs in.
     /// - Parameters:
     ///   - address: the node.
-    ///   - name: the name on the broker's management page.
-    ///   - onlyReads: whether nothing is published on it. Such a connection accepts frames above the negotiated size:
-    ///     the broker adds headers to redelivered messages, and librabbitmq would otherwise close the connection each
-    ///     time.
+    ///   - name: the connection's name on the broker's management page.
+    ///   - onlyReads: whether the connection never publishes. Such a connection accepts frames above the negotiated
+    ///     size. The broker adds headers to a redelivered message, which can make its frame too large, and librabbitmq
+    ///     would then close the connection at every redelivery.
     /// - Throws: ``AMQPError`` if the node is unavailable, refuses the login, has no such vhost, or has an untrusted
     ///   certificate.
     package init(
@@ -104,8 +103,8 @@ import Glibc
     /// Closes the connection. The broker returns unacknowledged messages to their queues.
     package consuming func close() { logOut() }
 
-    /// Like ``close()``, for a connection that a class holds and so can't consume. The socket closes when the class is
-    /// freed.
+    /// Like ``close()``, for a connection that is stored in a class and therefore cannot be consumed. The socket closes
+    /// when the owning object is freed.
     package func logOut() { unsafe amqp_connection_close(state, AMQP_REPLY_SUCCESS) }
 
     /// The highest channel number that the broker allows (its `channel_max`).
@@ -114,13 +113,13 @@ import Glibc
         return negotiated == 0 ? Int(UInt16.max) : negotiated
     }
 
-    /// The socket, for poll(2). Call ``next()`` until it returns `nil` before waiting for it.
+    /// The socket, for poll(2). Before polling, call ``next()`` until it returns `nil`.
     package var socket: Int32 { unsafe amqp_get_sockfd(state) }
     /// Whether ``next()`` has buffered frames, which were read while a synchronous method waited for its reply.
     package var hasUnread: Bool { unsafe amqp_frames_enqueued(state) != 0 || amqp_data_in_buffer(state) != 0 }
 
-    /// Whether the socket has room. Without this check, a write could hang for ever if the broker is blocked or
-    /// unreachable.
+    /// Whether the socket's send buffer has free space. Without this check, a write could hang for ever if the broker
+    /// is blocked or unreachable.
     package var isWritable: Bool {
         var descriptor = pollfd(fd: socket, events: Int16(POLLOUT), revents: 0)
         return unsafe poll(&descriptor, 1, 0) != 0
@@ -138,7 +137,7 @@ import Glibc
         try check("opening channel \(channel)")
     }
 
-    /// Closes a channel: its unacknowledged messages go back to their queues.
+    /// Closes a channel. The broker requeues the channel's unacknowledged messages.
     package func closeChannel(_ channel: UInt16) throws(AMQPError) {
         let reply = unsafe amqp_channel_close(state, channel, AMQP_REPLY_SUCCESS)
         if let error = unsafe AMQPError(reply, while: "closing channel \(channel)") { throw error }
@@ -152,15 +151,16 @@ import Glibc
         try openChannel(channel)
     }
 
-    /// Returns when the channel has processed all earlier methods, and throws their errors. Involves no queue.
+    /// Waits until the channel has processed all earlier methods, and throws their errors. It sends `basic.qos`, which
+    /// does not depend on any queue.
     package func sync(channel: UInt16, while action: @autoclosure () -> String) throws(AMQPError) {
         unsafe amqp_basic_qos(state, channel, 0, 0, 0)
         try check(action())
     }
 
     /// Declares a durable exchange.
-    /// - Parameter isPassive: only check that the exchange exists (404 otherwise). From RabbitMQ 4.2.7 and 4.3.1 on,
-    ///   the check needs some permission on the exchange (403 otherwise).
+    /// - Parameter isPassive: only check that the exchange exists, and fail with 404 otherwise. From RabbitMQ 4.2.7 and
+    ///   4.3.1 on, the check fails with 403 unless the user has some permission on the exchange.
     package mutating func declareExchange(
         _ name: String, type: String, isPassive: Bool = false, channel: UInt16
     ) throws(AMQPError) {
@@ -170,11 +170,11 @@ import Glibc
         try check("\(isPassive ? "looking for" : "declaring") the exchange '\(name)'")
     }
 
-    /// Declares a durable queue, or one that is exclusive to this connection and deleted with it.
+    /// Declares a queue. A queue that is not durable is exclusive to this connection, and is deleted when it closes.
     /// - Parameters:
     ///   - name: empty for a name chosen by the broker.
-    ///   - isPassive: as for exchanges.
-    /// - Returns: its name, and the numbers of ready messages and of consumers.
+    ///   - isPassive: only check that the queue exists; see `declareExchange`.
+    /// - Returns: the queue's name, and its numbers of ready messages and of consumers.
     @discardableResult
     package mutating func declareQueue(
         _ name: String, isDurable: Bool = true, isPassive: Bool = false, arguments: AMQPTable = [:], channel: UInt16
@@ -190,7 +190,8 @@ import Glibc
         )
     }
 
-    /// Declares a durable queue. The broker does not ask the queue for its counts, so an election causes no delay.
+    /// Declares a durable queue with `nowait`. The broker then does not ask the queue for its counts, so a leader
+    /// election causes no delay.
     package mutating func declareQueueWithoutCounts(
         _ name: String, isPassive: Bool, arguments: AMQPTable, channel: UInt16
     ) throws(AMQPError) {
@@ -229,14 +230,14 @@ import Glibc
         try check("binding '\(exchange)' to '\(source)' by '\(routingKey)'")
     }
 
-    /// Switches publisher confirms on; delivery tags begin with 1.
+    /// Enables publisher confirms on a channel. The first message then has the delivery tag 1.
     package func selectConfirms(channel: UInt16) throws(AMQPError) {
         unsafe amqp_confirm_select(state, channel)
         try check("asking for publisher confirms")
     }
 
-    /// Consumes a queue with manual acknowledgement.
-    /// - Parameter noAck: without acknowledgement, as direct reply-to demands.
+    /// Starts a consumer, by default with manual acknowledgement.
+    /// - Parameter noAck: whether to use automatic acknowledgement, which direct reply-to requires.
     /// - Returns: the consumer's tag.
     @discardableResult
     package mutating func consume(
@@ -253,7 +254,7 @@ import Glibc
         return unsafe reply.map { unsafe String($0.pointee.consumer_tag) } ?? ""
     }
 
-    /// Ends a consumer. The messages that it has received can still be acknowledged.
+    /// Cancels a consumer. The messages that it has received can still be acknowledged.
     package mutating func cancel(_ tag: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
         unsafe amqp_basic_cancel(state, channel, arena.bytes(tag))
@@ -262,9 +263,9 @@ import Glibc
 
     // MARK: Asynchronous methods
 
-    /// Fetches one message of a queue. ``next()`` returns it as a delivery, or ``AMQPIncoming/empty(channel:)``.
+    /// Requests one message from a queue. ``next()`` then returns a delivery or ``AMQPIncoming/empty(channel:)``.
     ///
-    /// Hold few such messages at a time. A quorum queue counts each as a consumer until it is acknowledged, and before
+    /// Keep few fetched messages unacknowledged at a time. A quorum queue counts each of them as a consumer, and before
     /// RabbitMQ 4.1.1 a queue with more than 32 consumers can lose messages when it restarts or changes its leader.
     package mutating func get(_ queue: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
@@ -273,7 +274,7 @@ import Glibc
         guard status == 0 else { throw AMQPError(status: status, while: "asking for a message of '\(queue)'") }
     }
 
-    /// Acknowledges a message (`multiple`: and all before it on the channel).
+    /// Acknowledges a delivery and, if `multiple` is set, all earlier deliveries on the channel.
     package func acknowledge(_ tag: UInt64, multiple: Bool, channel: UInt16) throws(AMQPError) {
         let status = unsafe amqp_basic_ack(state, channel, tag, multiple ? 1 : 0)
         guard status == 0 else { throw AMQPError(status: status, while: "acknowledging") }

@@ -1,21 +1,23 @@
 import CarameloConnections
 import CarameloCRabbitMQ
 
-/// An error of the connection or the broker.
+/// A failure of a connection to RabbitMQ, or an operation that the broker has refused.
 public struct AMQPError: Error, Sendable, CustomStringConvertible {
-    /// The kind of failure.
+    /// The categories of failure that a caller can handle differently.
     public enum Code: Sendable, Equatable {
-        /// The connection could not be made, or was lost.
+        /// The connection could not be opened, or was lost. A message in flight may or may not have reached the broker.
         case connectionLost
         /// The broker did not reply in time. The connection can't be used any more.
         case timedOut
-        /// The broker refused an operation and closed the channel or connection, with its reply code (such as 406).
+        /// The broker refused an operation and closed the channel or connection. The value is the AMQP reply code, such
+        /// as 403 (access refused), 404 (not found) or 406 (precondition failed).
         case server(Int)
     }
 
-    /// The kind of failure.
+    /// Whether the connection failed, the broker did not reply in time, or the broker refused an operation.
     public let code: Code
-    /// A text for people: what was attempted, and why it failed. It never contains a password or a body.
+    /// What was attempted and why it failed. The text never contains a password or a message body, so it is safe to
+    /// log.
     public let description: String
 
     /// Creates an error with a description for logs and users.
@@ -24,7 +26,7 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
         self.description = description
     }
 
-    /// An error of librabbitmq, by its negative status.
+    /// Creates an error from a negative status code of librabbitmq.
     init(status: Int32, while action: String) {
         let text = unsafe String(cString: amqp_error_string2(status))
         let isTimeout = status == AMQP_STATUS_TIMEOUT.rawValue
@@ -59,7 +61,7 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The broker's reason in a `channel.close` or `connection.close` method.
+    /// Creates an error from the reply code and text of a `channel.close` or `connection.close` method.
     init(closing method: amqp_method_t, while action: String) {
         switch unsafe method.id {
         case AMQP_CHANNEL_CLOSE_METHOD:

@@ -1,11 +1,11 @@
 import CarameloCRabbitMQ
 
-/// A message's properties in AMQP's own encoding, for storing it outside of the broker.
+/// Encodes and decodes a message's properties in AMQP's wire format, so that they can be stored outside the broker.
 extension AMQPMessage {
-    /// The class `basic`, to which messages belong.
+    /// The id of the AMQP class `basic`.
     private static let basicClass: UInt16 = 60
 
-    /// The properties as they would be published; `nil` if one is too long for AMQP.
+    /// The properties as they would be published; `nil` if a property is too long for AMQP.
     package var encodedProperties: [UInt8]? {
         var arena = Arena()
         var properties = unsafe arena.properties(self, nil)
@@ -14,12 +14,12 @@ extension AMQPMessage {
             unsafe amqp_encode_properties(
                 Self.basicClass, &properties, amqp_bytes_t(len: buffer.count, bytes: buffer.baseAddress))
         }
-        // The properties point into the arena.
+        // The properties point into the arena, so the arena must live until this point.
         arena.recycle()
         return size < 0 ? nil : Array(bytes.prefix(Int(size)))
     }
 
-    /// A message with ``encodedProperties``; `nil` if they are damaged.
+    /// Restores a message from its body and its ``encodedProperties``. Returns `nil` if the properties are malformed.
     package init?(body: [UInt8], encodedProperties: [UInt8]) {
         var pool = unsafe amqp_pool_t()
         unsafe init_amqp_pool(&pool, 4096)

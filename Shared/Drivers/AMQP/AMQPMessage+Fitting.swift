@@ -1,9 +1,9 @@
 extension AMQPMessage {
-    /// The most bytes that AMQP allows in a text property.
+    /// The maximum size in bytes of a text property, which AMQP encodes as a short string.
     package static let maxPropertySize = 255
 
-    /// Shortens the properties that are made from a body's fields. A message that can't be encoded would block its
-    /// queue.
+    /// Truncates the properties that are derived from fields of a body to AMQP's limit. A message that cannot be
+    /// encoded would block its queue.
     package mutating func fitProperties() {
         func fit(_ text: inout String?) {
             guard let long = text, long.utf8.count > Self.maxPropertySize else { return }
@@ -16,7 +16,7 @@ extension AMQPMessage {
 }
 
 extension String {
-    /// The longest prefix of whole code points that is sent as at most so many bytes; see ``WireText``.
+    /// The longest prefix of whole code points that takes at most `limit` bytes on the wire; see ``WireText``.
     package func prefix(wireBytes limit: Int) -> String {
         var size = 0
         let scalars = unicodeScalars.prefix { scalar in

@@ -1,12 +1,14 @@
 extension AMQPMessage {
-    /// The bytes of a frame that other properties may need.
+    /// The bytes of a header frame that are reserved for all properties except the headers.
     static let reservedPropertyBytes = 3_072
 
-    /// Removes headers, the largest first, until the rest fits into a frame. A message may arrive with headers that
-    /// leave no room for ours, and then no connection could send it.
+    /// Removes headers, largest first, until the message's properties fit into one frame.
+    ///
+    /// Call it before republishing a received message with additional headers. The original headers may already fill
+    /// the frame, and no connection can send a larger frame.
     /// - Parameters:
-    ///   - largestFrame: the maximum frame size; by default RabbitMQ's.
-    ///   - isKept: whether a header must stay.
+    ///   - largestFrame: the maximum frame size in bytes. The default is RabbitMQ's default `frame_max`.
+    ///   - isKept: returns `true` for the name of a header that must not be removed.
     /// - Returns: the names of the removed headers.
     public mutating func shedHeaders(
         toFit largestFrame: Int = 131_072, except isKept: (String) -> Bool
@@ -26,12 +28,12 @@ extension AMQPMessage {
 }
 
 extension AMQPTable {
-    /// Bytes on the wire, without the table's length.
+    /// The encoded size in bytes, without the table's length prefix.
     package var encodedSize: Int { reduce(0) { $0 + 1 + $1.key.utf8.count + $1.value.encodedSize } }
 }
 
 extension AMQPValue {
-    /// Bytes on the wire, with the letter of its kind.
+    /// The encoded size in bytes, including the type tag.
     fileprivate var encodedSize: Int {
         switch self {
         case .bool: 2

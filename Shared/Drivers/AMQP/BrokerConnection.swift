@@ -1,6 +1,7 @@
 import CarameloConnections
 
-/// A connection to the broker that reconnects by itself. It runs on its own thread and holds the state of its role.
+/// A connection to the broker that reconnects automatically. The actor runs on a ``ConnectionThread``, and owns the
+/// ``ConnectionRole`` that defines what the connection is used for.
 package actor BrokerConnection<Role: ConnectionRole> {
     /// The connection's thread. Tasks that often wait for the connection can run there, too.
     package nonisolated let thread: ConnectionThread
@@ -21,14 +22,14 @@ package actor BrokerConnection<Role: ConnectionRole> {
     private var readyWaiters: [CheckedContinuation<Void, Never>] = []
     /// Tasks that wait until the connection is open, or every node has failed.
     private var connectWaiters: [CheckedContinuation<AMQPError?, Never>] = []
-    /// The task that waits for the connection's end.
+    /// The ``run()`` task, while it waits for the connection to close.
     private var closeWaiter: CheckedContinuation<Void, Never>?
 
     /// - Parameters:
-    ///   - name: the name on the broker's management page.
+    ///   - name: the connection's name on the broker's management page.
     ///   - addresses: the nodes of one cluster.
     ///   - role: what the connection is for.
-    ///   - thread: another connection's thread, to share; `nil` for one of its own.
+    ///   - thread: another connection's thread to share; `nil` to start a new thread.
     ///   - maxBackoff: the maximum backoff between two attempts to connect.
     ///   - report: called with each change of the connection's state.
     package init(
@@ -46,9 +47,9 @@ package actor BrokerConnection<Role: ConnectionRole> {
 
     deinit { if ownsThread { thread.stop() } }
 
-    // MARK: Its life
+    // MARK: Lifecycle
 
-    /// Runs ``run()`` in a task of its own, unless that has been done.
+    /// Starts ``run()`` in a new task. Further calls have no effect.
     package func start() {
         guard !isStarted else { return }
         isStarted = true
@@ -64,7 +65,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
             do throws(AMQPError) {
                 try connect(to: addresses[node])
                 attempt = 0
-                // The connection may have closed during its set-up, so check again where the continuation is stored.
+                // The connection may have closed during its setup. In that case, do not wait for it to close.
                 await withCheckedContinuation { if connection == nil { $0.resume() } else { closeWaiter = $0 } }
             } catch {
                 fail(error)
@@ -73,8 +74,8 @@ package actor BrokerConnection<Role: ConnectionRole> {
             guard !isStopping else { return }
             node = (node + 1) % addresses.count
             attempt += 1
-            // Try the cluster's next node soon, but give its queues time to elect new leaders. The backoff grows with
-            // each round of the nodes.
+            // Try the cluster's next node soon, but give the queues time to elect new leaders. The backoff grows each
+            // time all nodes have failed.
             let hasTriedAllNodes = attempt % addresses.count == 0
             let delay = hasTriedAllNodes ? Backoff.delay(attempt / addresses.count - 1) : .seconds(1)
             try? await Task.sleep(for: min(delay, maxBackoff))
@@ -104,7 +105,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         readyWaiters = []
     }
 
-    /// Closes the connection, losing everything in flight. ``run()`` opens a new one.
+    /// Closes the connection, and discards everything in flight. ``run()`` then reconnects.
     package func end(because error: AMQPError) { if connection != nil { fail(error) } }
 
     private func fail(_ error: AMQPError) {
@@ -126,7 +127,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         connectWaiters = []
     }
 
-    // MARK: Waiting for it
+    // MARK: Waiting for the connection
 
     /// Returns when the connection is open.
     /// - Throws: the last node's error, once each node has been tried.
@@ -148,9 +149,9 @@ package actor BrokerConnection<Role: ConnectionRole> {
 
     private var isUsable: Bool { connection != nil && role.isReady }
 
-    // MARK: Using it
+    // MARK: Using the connection
 
-    /// Runs `body` with the role and the connection. An error ends the connection.
+    /// Runs `body` with the role and the connection. An error closes the connection.
     /// - Returns: `nil` if there is no connection, or `body` failed.
     @discardableResult
     package func perform<T: Sendable>(
@@ -169,14 +170,14 @@ package actor BrokerConnection<Role: ConnectionRole> {
         }
     }
 
-    /// Like ``perform(_:)``, but without waiting for it. Calls keep their order.
+    /// Like ``perform(_:)``, but returns at once. The bodies run in the order of the calls.
     package nonisolated func performLater(
         _ body: @escaping @Sendable (inout Role, inout AMQPConnection) throws(AMQPError) -> Void
     ) {
         Task(executorPreference: thread) { await self.perform(body) }
     }
 
-    /// Gives everything that has arrived to the role, and watches the socket for more.
+    /// Passes all received messages and notifications to the role, and then watches the socket for more.
     private func read() {
         guard var current = connection.take() else { return }
         do throws(AMQPError) {
@@ -219,8 +220,8 @@ package actor BrokerConnection<Role: ConnectionRole> {
 
 /// Delays between attempts to reach a server.
 package enum Backoff {
-    /// Exponential backoff from 0.5 s to 30 s. Up to half is taken off as jitter, so that replicas don't reconnect at
-    /// once.
+    /// Exponential backoff from 0.5 s to 30 s. Jitter subtracts up to half, so that replicas do not all reconnect at
+    /// the same time.
     package static func delay(_ attempt: Int) -> Duration {
         let maxMilliseconds = min(30_000, 500 << min(attempt, 10))
         return .milliseconds(Int.random(in: maxMilliseconds / 2...maxMilliseconds))

@@ -1,17 +1,19 @@
-/// Publishes each round on a channel that has no other unconfirmed messages. The broker blocks a channel that publishes
-/// to an unresponsive queue, so only that round is delayed.
+/// A role that publishes each ``PublishingRound`` on a channel that has no other unconfirmed messages. The broker
+/// blocks a channel that publishes to an unresponsive queue. With separate channels, only the affected round is
+/// delayed.
 package struct ChannelPoolRole: RoundPublisher {
     package static let onlyReads = false
-    /// The largest safe round. If more messages wait for a blocked channel, flow control blocks the whole connection.
+    /// The maximum number of messages in a round. If more messages wait for a blocked channel, flow control blocks the
+    /// whole connection.
     package static let maxRoundSize = 200
-    /// A missing confirm can also mean that this node is cut off from its cluster. The connection is then replaced.
+    /// The connection is replaced if a confirm takes this long, because the node may be cut off from its cluster.
     private static let confirmTimeout = Duration.seconds(20)
-    /// For how long no further channel is tried after the broker has refused a channel.
+    /// How long the pool stops growing after the broker has refused a channel.
     private static let refusalBackoff = Duration.seconds(600)
 
     private let maxChannels: Int
-    /// How many channels were open at that refusal. The broker does not announce the limits of a user or a node, and
-    /// closes the connection that exceeds them.
+    /// The number of open channels when the broker last refused a channel, and the time of that refusal. The broker
+    /// does not announce the channel limits of a user or a node, and closes a connection that exceeds them.
     private var refusal: (channels: Int, at: ContinuousClock.Instant)?
     /// The channel at index n has the number n + 1. Further channels are opened on demand.
     private var channels: [(role: PublishingRole, busySince: ContinuousClock.Instant)] = []
@@ -39,6 +41,7 @@ package struct ChannelPoolRole: RoundPublisher {
         if waiting.isEmpty { waiting = [] }
     }
 
+    /// Returns the index of an idle channel, which is opened if necessary; `nil` if no further channel is allowed.
     private mutating func idleChannel(on connection: inout AMQPConnection) throws(AMQPError) -> Int? {
         if let index = channels.firstIndex(where: \.role.isIdle) { return index }
         guard channels.count < min(maxChannels, connection.maxChannels) else { return nil }
@@ -72,13 +75,13 @@ package struct ChannelPoolRole: RoundPublisher {
             guard .now - channels[index].busySince < Self.confirmTimeout else {
                 throw AMQPError(.timedOut, "publishing: no confirm within \(Self.confirmTimeout)")
             }
-            // Another channel may have filled the socket.
+            // The channel may have unsent messages, because another channel had filled the socket.
             try channels[index].role.send(on: &connection)
         }
         try startRounds(on: &connection)
     }
 
-    /// Rounds that had no channel yet are reported as lost without an error.
+    /// Reports all rounds as lost. Rounds that were still waiting for a channel are reported without an error.
     package mutating func lose(_ error: AMQPError?) {
         for index in channels.indices { channels[index].role.lose(error) }
         for round in waiting { round.lose() }

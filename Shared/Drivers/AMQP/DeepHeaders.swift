@@ -1,13 +1,14 @@
 import CarameloCRabbitMQ
 import Glibc
 
-/// Interposes librabbitmq's function of the same name, to flatten deeply nested headers before it decodes them.
+/// Replaces librabbitmq's `amqp_decode_table` with a version that first flattens deeply nested headers.
 ///
-/// librabbitmq calls this one, because the dynamic linker prefers the program's own symbols. From 0.14 on, librabbitmq
-/// closes the connection if headers are nested deeper than 100, and the broker would redeliver that message for ever,
-/// together with others. Earlier versions exhaust the thread's stack.
+/// librabbitmq calls this function instead of its own, because the dynamic linker prefers the program's symbols.
+/// Without the flattening, librabbitmq 0.14 and later close the connection if headers are nested more than 100 levels
+/// deep. The broker would then redeliver that message, and the other unacknowledged messages, for ever. Earlier
+/// versions exhaust the thread's stack.
 ///
-/// The function is public because a release build exports no other symbols. Don't call it.
+/// Do not call this function. It is public only because a release build exports only public symbols.
 @_cdecl("amqp_decode_table")
 public func decodeTable(
     _ encoded: amqp_bytes_t, _ pool: UnsafeMutablePointer<amqp_pool_t>, _ output: UnsafeMutablePointer<amqp_table_t>,
@@ -18,7 +19,7 @@ public func decodeTable(
     return unsafe DeepHeaders.decode(encoded, pool, output, offset)
 }
 
-/// Turns values that are nested too deep for librabbitmq into bytes.
+/// Rewrites header values that are nested too deeply for librabbitmq as opaque byte arrays.
 package enum DeepHeaders {
     /// Whether librabbitmq can read a deeply nested header. A library that is linked with `-Bsymbolic-functions`, as
     /// Ubuntu's libraries are, calls its own function instead of ``decodeTable(_:_:_:_:)``.
@@ -44,18 +45,19 @@ package enum DeepHeaders {
         return unsafe unsafeBitCast(found, to: Decode.self)
     }()
 
-    /// The deepest nesting that is kept.
+    /// The maximum nesting depth that is preserved.
     private static let maxDepth = 100
-    /// The minimum size of a nested table or list: a type letter and a length.
+    /// The minimum size of a nested table or list: a type tag and a length.
     private static let minNestedSize = 5
 
+    // AMQP's type tags.
     private static let table = UInt8(ascii: "F")
     private static let list = UInt8(ascii: "A")
     private static let bytes = UInt8(ascii: "x")
 
-    /// In the table that begins at `start`, marks tables and lists below the maximum depth as bytes. Only the type
-    /// letter changes, because all three types consist of a letter, a length and the contents. Malformed tables are
-    /// left to librabbitmq.
+    /// In the table that begins at `start`, turns the tables and lists at the maximum depth into byte arrays. Only the
+    /// type tag changes, because all three types consist of a tag, a length and the contents. Malformed tables are left
+    /// for librabbitmq to reject.
     static func flatten(_ frame: UnsafeMutableRawBufferPointer, from start: Int) {
         guard let end = unsafe end(frame, start), end - start > maxDepth * minNestedSize else { return }
         unsafe flatten(frame, start + 4..<end, isTable: true, depth: 1)
@@ -81,14 +83,14 @@ package enum DeepHeaders {
         }
     }
 
-    /// The end of a value that begins with its length in four bytes.
+    /// The end of a value with a four-byte length prefix; `nil` if the value extends beyond the frame.
     private static func end(_ frame: UnsafeMutableRawBufferPointer, _ position: Int) -> Int? {
         guard position + 4 <= frame.count else { return nil }
         let size = UInt32(bigEndian: unsafe frame.loadUnaligned(fromByteOffset: position, as: UInt32.self))
         return position + 4 + Int(size) <= frame.count ? position + 4 + Int(size) : nil
     }
 
-    /// The end of a value of a kind; `nil` for an unknown kind.
+    /// The end of a value with the type tag `kind`; `nil` for an unknown tag.
     private static func end(_ frame: UnsafeMutableRawBufferPointer, _ position: Int, of kind: UInt8) -> Int? {
         switch UnicodeScalar(kind) {
         case "V": position

@@ -1,4 +1,4 @@
-/// Publishes messages and tells when the broker has confirmed each.
+/// A role that publishes messages on one channel, and tracks the publisher confirm of each message.
 package struct PublishingRole: RoundPublisher {
     package static let channel: UInt16 = 1
     package static let onlyReads = false
@@ -15,20 +15,21 @@ package struct PublishingRole: RoundPublisher {
     private let channel: UInt16
     private let setUp: @Sendable (inout AMQPConnection) throws(AMQPError) -> Void
     private let deliver: @Sendable (AMQPMessage) -> Void
-    /// Unconfirmed messages, oldest first, from `head` on. `firstTag` is the delivery tag of the first.
+    /// The messages in publishing order. Entries before `head` are resolved, and `entries[head]` has the delivery tag
+    /// `firstTag`.
     private var entries: [Entry] = []
     private var head = 0
     private var firstTag: UInt64 = 1
-    /// The first that is not sent yet.
+    /// The index of the first entry that has not been sent.
     private var firstUnsent = 0
     private var confirmTimeout = ConfirmTimeout()
     private var renewedAt = ContinuousClock.now
-    /// Whether the broker takes messages: it has no alarm.
+    /// Whether the broker accepts messages; `false` during an alarm.
     package private(set) var isReady = true
 
     /// - Parameters:
-    ///   - setUp: what is to be done on the channel before anything is published.
-    ///   - deliver: takes what is consumed on that channel, such as replies.
+    ///   - setUp: runs on each new connection, after the channel has opened and before anything is published.
+    ///   - deliver: receives the messages that are consumed on the channel, such as replies.
     package init(
         channel: UInt16 = Self.channel,
         setUp: @escaping @Sendable (inout AMQPConnection) throws(AMQPError) -> Void = { _ in },
@@ -39,7 +40,7 @@ package struct PublishingRole: RoundPublisher {
         self.deliver = deliver
     }
 
-    /// Opens the channel and asks for confirms.
+    /// Opens the channel and enables publisher confirms.
     package mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(channel)
         try setUp(&connection)
@@ -48,8 +49,9 @@ package struct PublishingRole: RoundPublisher {
         isReady = true
     }
 
-    /// Replaces the channel, unless it is new or has unconfirmed messages. A channel that was opened while a queue had
-    /// no leader may refuse that queue's messages for ever. Consumers on the channel are not restored.
+    /// Reopens the channel, unless it was renewed recently or has unconfirmed messages. This is needed because a
+    /// channel that was opened while a queue had no leader may refuse that queue's messages for ever. Consumers on the
+    /// channel are not restored.
     package mutating func renewChannel(on connection: inout AMQPConnection) throws(AMQPError) {
         guard isReady, isIdle, .now - renewedAt > Self.minChannelAge else { return }
         renewedAt = .now
@@ -60,17 +62,17 @@ package struct PublishingRole: RoundPublisher {
     }
 
     package mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
-        // Recorded before the first byte is sent, so that a failure reports all of them.
+        // Record all messages before sending any, so that a failure reports the whole round as lost.
         for index in round.messages.indices { entries.append(Entry(round: round, index: index)) }
         try send(on: &connection)
     }
 
-    /// Sends what there is room for; confirms make room for the rest.
+    /// Sends messages while the socket is writable. The remaining messages are sent when confirms arrive.
     mutating func send(on connection: inout AMQPConnection) throws(AMQPError) {
         guard isReady, firstUnsent < entries.count else { return }
         var writableBytes = 0
         while firstUnsent < entries.count {
-            // A writable socket takes at least this much.
+            // A writable socket accepts at least 4,096 bytes, so check the socket only after that many bytes.
             if writableBytes <= 0 {
                 try connection.flush()
                 guard connection.isWritable else { return }
@@ -86,7 +88,7 @@ package struct PublishingRole: RoundPublisher {
         try connection.flush()
     }
 
-    /// Notes confirms and returns.
+    /// Records confirms, returned messages and alarms, and then continues sending.
     package mutating func receive(
         _ incoming: AMQPIncoming, on connection: inout AMQPConnection
     ) throws(AMQPError) {
@@ -116,8 +118,8 @@ package struct PublishingRole: RoundPublisher {
             head += 1
             firstTag += 1
         }
-        // Settled entries still hold their messages, so remove them soon. Do it in bulk, because a removal moves the
-        // other entries.
+        // Resolved entries still hold their messages in memory, so remove them soon. Remove them in bulk, because each
+        // removal shifts the remaining entries.
         if head * 2 >= entries.count {
             entries.removeFirst(head)
             firstUnsent -= head
@@ -132,7 +134,8 @@ package struct PublishingRole: RoundPublisher {
         entry.round.resolve(entry.index, entry.returned ?? reason)
     }
 
-    /// A returned message has no delivery tag, so it is found by its contents. Its confirm follows.
+    /// Marks a message as returned until its confirm follows. `basic.return` carries no delivery tag, so the message is
+    /// identified by its contents.
     private mutating func recordReturn(
         _ exchange: String, _ routingKey: String, _ message: AMQPMessage, _ reason: String
     ) {
@@ -146,19 +149,19 @@ package struct PublishingRole: RoundPublisher {
         if let position { entries[position].returned = .returned(reason) }
     }
 
-    /// The resolution of the timeout for confirms.
+    /// How often the confirm timeout is checked.
     package var maxIdleMilliseconds: Int32 { 2_000 }
 
     /// Whether no message awaits its confirm.
     var isIdle: Bool { head == entries.count }
 
-    /// Ends the connection when a confirm is overdue.
+    /// Throws if a confirm is overdue, which closes the connection.
     package mutating func pause(on _: inout AMQPConnection) throws(AMQPError) {
         guard isReady, !isIdle else { return }
         try confirmTimeout.check(entries[head].round.start)
     }
 
-    /// Reports all unconfirmed messages as lost: the broker may have them or not.
+    /// Reports all unconfirmed messages as lost. The broker may or may not have received them.
     package mutating func lose(_ error: AMQPError?) {
         let lost = entries[head...]
         entries = []

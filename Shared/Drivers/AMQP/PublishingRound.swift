@@ -1,4 +1,4 @@
-/// A message, and where it is published to.
+/// A message with the exchange and routing key to which it is published.
 package struct Publication: Sendable {
     /// The exchange; empty for the default exchange, which routes to the queue that the routing key names.
     package let exchange: String
@@ -20,9 +20,9 @@ package struct Unconfirmed: Sendable {
     package enum Reason: Sendable, CustomStringConvertible {
         /// The connection was lost before the confirm. The broker may or may not have the message.
         case lost(AMQPError?)
-        /// The broker refused it, such as for a queue without a leader.
+        /// The broker refused the message (`basic.nack`), for example because its queue has no leader.
         case refused
-        /// No queue is bound for it.
+        /// The message could not be routed to any queue. The text is the broker's reply code and reason.
         case returned(String)
 
         package var description: String {
@@ -34,11 +34,15 @@ package struct Unconfirmed: Sendable {
         }
     }
 
+    /// The message's position in its round.
     package let index: Int
     package let reason: Reason
 }
 
-/// Messages published together. @unchecked because it is used on the connection's thread only.
+/// A batch of messages that are published together. The round resumes its caller when every message is confirmed or has
+/// failed.
+///
+/// The conformance to `Sendable` is unchecked, because a round is used only on the connection's thread.
 package final class PublishingRound: @unchecked Sendable {
     let messages: [Publication]
     let start = ContinuousClock.now
@@ -53,12 +57,13 @@ package final class PublishingRound: @unchecked Sendable {
         if messages.isEmpty { finish() }
     }
 
-    /// None of it was published.
+    /// Reports all messages as lost. Call it if none of them was published.
     func lose() {
         unconfirmed = messages.indices.map { Unconfirmed(index: $0, reason: .lost(nil)) }
         finish()
     }
 
+    /// Records the result of one message; `reason` is `nil` if the message was confirmed.
     func resolve(_ index: Int, _ reason: Unconfirmed.Reason?) {
         if let reason { unconfirmed.append(Unconfirmed(index: index, reason: reason)) }
         pendingCount -= 1
@@ -73,7 +78,7 @@ package final class PublishingRound: @unchecked Sendable {
 
 /// A role that publishes messages with confirms.
 package protocol RoundPublisher: ConnectionRole {
-    /// Publishes the messages as soon as there is room, and reports their results to `round`.
+    /// Publishes the round's messages as soon as the connection can accept them, and reports each result to `round`.
     mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError)
 }
 
@@ -81,13 +86,13 @@ extension BrokerConnection where Role: RoundPublisher {
     /// The maximum number of unconfirmed messages in one call.
     private static var window: Int { 1_024 }
 
-    /// Publishes messages and returns when the broker has confirmed each. Messages that are refused, or in doubt after
-    /// a lost connection, are republished with the same bytes and ids.
+    /// Publishes messages, and returns when the broker has confirmed all of them. Messages that are refused, or in
+    /// doubt after a lost connection, are republished with the same bytes and ids.
     /// - Parameters:
     ///   - messages: the messages, in order.
-    ///   - onSent: called when messages were sent and none is confirmed yet.
-    ///   - recover: returns what to publish instead of the unconfirmed messages. It gets the number of earlier failed
-    ///     rounds, and may wait or throw.
+    ///   - onSent: called in each round, after its messages were handed to the connection and before any confirm.
+    ///   - recover: receives the unconfirmed messages and the number of earlier failed rounds, and returns the messages
+    ///     to publish next. It may wait or throw.
     /// - Throws: what `recover` throws; `CancellationError` when the connection is stopped.
     package func publishUntilConfirmed(
         _ messages: [Publication], onSent: @Sendable () -> Void = {},
@@ -116,13 +121,13 @@ extension BrokerConnection where Role: RoundPublisher {
     }
 
     /// Publishes messages once, when the connection is ready.
-    /// - Returns: those that were not confirmed.
+    /// - Returns: the messages that were not confirmed.
     /// - Throws: `CancellationError` when the connection is stopped.
     package func publish(
         _ messages: [Publication], onSent: @Sendable () -> Void = {}
     ) async throws(CancellationError) -> [Unconfirmed] {
         try await ready()
-        // The caller has given up meanwhile.
+        // The task may have been cancelled while it waited for the connection.
         if Task.isCancelled { throw CancellationError() }
         return await withCheckedContinuation { continuation in
             let round = PublishingRound(messages, continuation)

@@ -1,13 +1,14 @@
 import CarameloLocking
 import Glibc
 
-/// A thread for connections. It runs the jobs of their actors, and polls their sockets in between.
+/// A dedicated thread that runs the jobs of connection actors, and polls their sockets between jobs.
 ///
 /// The C clients block and are not thread-safe. An actor with this executor confines such a client to one thread, and
 /// keeps its waits off Swift's cooperative pool. A new job wakes the thread at once through a pipe. Tasks may prefer
 /// this executor too, to use a connection without changing threads.
 ///
-/// It is @unchecked because the mutex guards the shared state, and the rest is set before the thread starts.
+/// The conformance to `Sendable` is unchecked. A lock guards the mutable state, and all other properties are set before
+/// the thread starts.
 package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Sendable {
     /// A socket to wait for, and an action for when it is readable.
     package struct Watch: Sendable {
@@ -29,7 +30,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
 
     private struct State {
         var jobs: [UnownedJob] = []
-        /// By the object that watches.
+        /// The watches, keyed by the watching object.
         var watches: [ObjectIdentifier: Watch] = [:]
         var isStopped = false
         var isWoken = false
@@ -39,7 +40,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
     package static let crashSignals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT]
 
     private let state = Locked(State())
-    /// A pipe: other threads write to it to wake this one.
+    /// A pipe to which other threads write in order to wake this thread.
     private let wakeUp: (read: Int32, write: Int32)
 
     /// Starts the thread.
@@ -55,8 +56,8 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
         wakeUp = (ends[0], ends[1])
         let start = Unmanaged.passRetained(Start(owner: self, name: String(name.prefix(15))))
         var thread = pthread_t()
-        // A large stack: librabbitmq reads nested headers recursively, up to 26,000 levels, which overflows 1 MiB. Only
-        // the pages that are touched use memory.
+        // The stack must be large, because librabbitmq decodes up to 26,000 levels of nested headers recursively, which
+        // overflows 1 MiB. Only the pages that are touched use memory.
         var attributes = pthread_attr_t()
         pthread_attr_init(&attributes)
         pthread_attr_setstacksize(&attributes, 16 << 20)
@@ -71,7 +72,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
                 return nil
             }, start.toOpaque())
         pthread_attr_destroy(&attributes)
-        // Nothing here works without threads.
+        // No connection can work without its thread, so a failure is fatal.
         precondition(threadStatus == 0, "cannot start a thread (errno \(threadStatus))")
     }
 
@@ -125,7 +126,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
         precondition(isCurrent, "called off the connection's thread")
     }
 
-    /// The thread of the caller, if it is one of these.
+    /// The connection thread on which the caller runs; `nil` on any other thread.
     package static var current: ConnectionThread? {
         guard let thread = pthread_getspecific(key) else { return nil }
         return Unmanaged<ConnectionThread>.fromOpaque(thread).takeUnretainedValue()
@@ -140,7 +141,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
     private var isCurrent: Bool { Self.current === self }
 
     private func wake() {
-        // The thread itself looks for jobs before it waits.
+        // The thread need not wake itself, because it checks for jobs before it waits.
         if isCurrent { return }
         let isFirst = state.withLock { state in
             defer { state.isWoken = true }
@@ -167,14 +168,15 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
             for job in jobs {
                 job.runSynchronously(isolatedTo: asUnownedSerialExecutor(), taskExecutor: asUnownedTaskExecutor())
             }
-            // Jobs usually lead straight to further jobs. So poll the sockets only when no job waits, or once a
-            // millisecond.
+            // A job usually enqueues further jobs. To save system calls, poll the sockets only when there was no job,
+            // or once a millisecond.
             if !jobs.isEmpty, watches.isEmpty || .now - lastPoll < .milliseconds(1) { continue }
             if isStopped, jobs.isEmpty { return }
             let due = watches.map { lastCallback + .milliseconds($0.interval) }.min()
             let isReadable = wait(for: watches, until: jobs.isEmpty ? due : .now)
             if isReadable || due.map({ $0 <= .now }) == true {
-                // Call all watchers. Otherwise one busy socket would keep the others' intervals from ever ending.
+                // Call all watchers, because they share `lastCallback`. Otherwise one busy socket would keep the
+                // intervals of the other watchers from expiring.
                 for watch in watches { watch.onReady() }
                 lastCallback = .now
             }

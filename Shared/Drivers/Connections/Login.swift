@@ -1,16 +1,17 @@
-/// The part of a URL before its host: `user[:password]@`, not decoded.
+/// The credentials before a URL's host, `user[:password]@`, still percent-encoded.
 package struct Login: Sendable {
     package let user: Substring
-    /// The password; nil without a colon.
+    /// The password; `nil` if the login has no colon.
     package let password: Substring?
 
-    /// Splits off the login, which ends with the last `@` before the path and the options.
+    /// Splits a URL into the login and the rest. The login ends at the last `@` before the path and the options.
     ///
-    /// A `/`, `?` or `#` in a password looks like the end of the host. So a later `@` is accepted only if the host
-    /// can't be part of a password, which would otherwise appear in logs.
+    /// An unescaped `/`, `?` or `#` in a password looks like the end of the host. Part of the password would then be
+    /// taken for the host, and appear in logs. A URL with an `@` after the apparent host is therefore refused, unless
+    /// no colon precedes that `@`, or `isCertainlyHost` recognizes the host.
     /// - Parameters:
     ///   - text: the URL without `scheme://`.
-    ///   - usualPort: the default port of such servers; nil if their paths can't contain an `@`.
+    ///   - defaultPort: the scheme's default port; `nil` if the scheme's paths cannot contain an `@`.
     ///   - isPostgres: whether libpq's rules apply: a password may contain `?` and `#`, and options may contain an `@`.
     /// - Throws: ``ServerURL/Invalid``, which names the characters that must be escaped.
     package static func extract(
@@ -37,7 +38,8 @@ package struct Login: Sendable {
         password = parts.count == 2 ? parts[1] : nil
     }
 
-    /// Whether this can't be a part of a password: an IP address, localhost, or a host with its usual port.
+    /// Whether the text is a host rather than part of a password. An IP address, `localhost`, and any name with the
+    /// default port count as hosts.
     private static func isCertainlyHost(_ text: Substring, defaultPort: Int?) -> Bool {
         guard let (host, port) = try? ServerURL.hostAndPort(text.prefix { $0 != "," }) else { return false }
         let numbers = host.split(separator: ".", omittingEmptySubsequences: false)
@@ -47,7 +49,7 @@ package struct Login: Sendable {
         return isIPv6 || isIPv4 || host == "localhost" || hasDefaultPort
     }
 
-    /// Advice on how to escape the characters in `text` that could end a host.
+    /// A hint for error messages that explains how to escape each `/`, `?` and `#` in `text`.
     package static func advice(for text: Substring) -> String {
         let found = [("/", "%2F"), ("?", "%3F"), ("#", "%23")].filter { text.contains($0.0) }
         let first = found.first.map { "a \($0.0) in user or password is written as \($0.1)" } ?? ""

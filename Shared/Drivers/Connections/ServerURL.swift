@@ -1,36 +1,37 @@
 /// The parts of a server's URL: `scheme://[user[:password]@]host[:port][/path][?options]`.
 ///
-/// Foundation's URL is not used, because passwords may contain unescaped characters, and no error may show any part of
-/// one.
+/// Unlike Foundation's `URL`, this parser accepts some unescaped characters in a password, and its errors never quote
+/// any part of a password.
 public struct ServerURL: Sendable {
-    /// Why a URL is invalid. The text contains nothing secret.
+    /// The error for an invalid URL. Its description contains no secrets, so it is safe to log.
     public struct Invalid: Error, Sendable, Equatable, CustomStringConvertible {
-        /// The problem and, if it is not evident, what to do.
+        /// What is wrong with the URL and, unless it is obvious, how to fix it.
         public let description: String
-        /// A problem.
+        /// Creates an error. The description must not quote the URL, which may contain a password.
         public init(_ description: String) { self.description = description }
     }
 
-    /// One of the schemes asked for.
+    /// The URL's scheme in lower case, which is one of the schemes passed to the initializer.
     public let scheme: String
-    /// The user's name, decoded; nil without a login.
+    /// The user name, without percent-encoding; `nil` if the URL has no login.
     public let user: String?
-    /// The password, decoded; nil if the login has no colon.
+    /// The password, without percent-encoding; `nil` if the URL has no login, or its login has no colon.
     public let password: String?
-    /// A name, an IPv4 address or an IPv6 address, as the resolver takes it: `fe80::1%eth0`, without brackets.
+    /// The host name or IP address, in the form that the resolver expects. An IPv6 address has no brackets, and may
+    /// have a zone: `fe80::1%eth0`.
     public let host: String
-    /// 1 to 65535; nil if there is none.
+    /// The port, from 1 to 65535; `nil` if the URL has none.
     public let port: Int?
-    /// The text after the slash, not decoded; empty if there is none.
+    /// The path without its leading slash, still percent-encoded; empty if the URL has none.
     public let path: Substring
-    /// The end of the URL from `?` or `#` on.
+    /// The query and fragment, including the leading `?` or `#`; `nil` if the URL has neither.
     public let options: Substring?
 
-    /// Reads a URL. Blanks, `@`, `:`, `[` and `]` need not be escaped in a password.
+    /// Parses a URL. Spaces, `@`, `:`, `[` and `]` need not be escaped in a password.
     /// - Parameters:
     ///   - text: the URL; line breaks at its end are ignored.
-    ///   - schemes: those that are allowed, in lower case.
-    /// - Throws: ``Invalid`` if it is not of the form above.
+    ///   - schemes: the allowed schemes, in lower case.
+    /// - Throws: ``Invalid`` if the URL is malformed or has another scheme.
     public init(_ text: String, schemes: [String]) throws(Invalid) {
         let text = text.withoutFinalLineBreaks
         let prefix = text.lowercased()
@@ -53,16 +54,17 @@ public struct ServerURL: Sendable {
         (host, port) = try Self.hostAndPort(rest[..<(slash ?? rest.endIndex)])
     }
 
-    /// A host and a port as they stand in a URL. An IPv6 address gets its brackets, and its zone follows `%25`.
+    /// Formats a host and port for a URL. An IPv6 address is enclosed in brackets, and the `%` before its zone becomes
+    /// `%25`.
     public static func authority(host: String, port: Int) -> String {
         host.contains(":") ? "[\(host.replacing("%", with: "%25"))]:\(port)" : "\(host):\(port)"
     }
 
-    /// Of servers whose paths may contain an `@`.
+    /// The default ports of the schemes whose paths may contain an `@`; see `Login`.
     private static let defaultPorts = ["amqp": 5672, "amqps": 5671]
 
-    /// Text without its percent-encoding.
-    /// - Throws: ``Invalid`` if it is malformed, not UTF-8, or contains U+0000.
+    /// Decodes percent-encoded text.
+    /// - Throws: ``Invalid`` if an escape is malformed or is `%00`, or if the result is not valid UTF-8.
     public static func decoded(_ text: Substring) throws(Invalid) -> String {
         var bytes: [UInt8] = []
         var rest = text.utf8
@@ -110,7 +112,7 @@ public struct ServerURL: Sendable {
             throw Invalid("the host is missing, or contains invalid characters")
         }
         guard let port else { return (String(host), nil) }
-        // Digits only: Swift would also take a sign.
+        // Check the digits first, because `Int` would also accept a sign.
         guard port.allSatisfy({ $0.isASCII && $0.isNumber }), let number = Int(port), 1...65_535 ~= number else {
             throw Invalid("the port must be a number from 1 to 65535 (put an IPv6 address in brackets)")
         }
@@ -123,7 +125,7 @@ public struct ServerURL: Sendable {
 }
 
 extension String {
-    /// The text without line breaks at its end, which files and `echo` leave there.
+    /// The text without trailing line breaks, which files and `echo` often add.
     package var withoutFinalLineBreaks: String {
         String(self[..<(lastIndex { !$0.isNewline }.map(index(after:)) ?? startIndex)])
     }

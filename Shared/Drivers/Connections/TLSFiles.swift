@@ -1,32 +1,37 @@
 import Glibc
 
-/// The PEM files for TLS connections. All exist and are readable.
+/// The paths of the PEM files for TLS connections: the trusted certificate authorities, and an optional client
+/// certificate with its key.
+///
+/// Initialization verifies that each file is readable. The contents are not checked until a connection is opened.
 public struct TLSFiles: Sendable, Equatable {
-    /// Why such a file can't be used.
+    /// The error for a TLS file that cannot be read, or for a certificate or key that is set without the other.
     public struct Wrong: Error, Sendable, Equatable {
-        /// The environment variable that names the file.
+        /// The name of the variable to correct, such as `TLS_CA_FILE`.
         public let variable: String
-        /// What is wrong with it.
+        /// A description of the problem for error messages. It never contains a file's contents.
         public let problem: String
     }
 
-    /// The authorities to trust: `TLS_CA_FILE`. Debian's libcurl trusts the system's as well.
+    /// The path of the certificate authorities to trust (`TLS_CA_FILE`); `nil` for the system's authorities.
+    /// Connections through Debian's libcurl trust the system's authorities in either case.
     public let authorities: String?
-    /// Our own certificate, for servers that demand one: `TLS_CERT_FILE`.
+    /// The path of the client certificate (`TLS_CERT_FILE`), for servers that require mutual TLS; `nil` for none.
     public let certificate: String?
-    /// Its private key, which may be in the same file: `TLS_KEY_FILE`.
+    /// The path of the client certificate's private key (`TLS_KEY_FILE`). It may be the same file as ``certificate``.
     public let key: String?
 
-    /// Trusts the system's authorities, and has no certificate.
+    /// Creates a configuration that trusts the system's certificate authorities and has no client certificate.
     public init() {
         authorities = nil
         certificate = nil
         key = nil
     }
 
-    /// The files that environment variables name.
-    /// - Parameter value: the value of a variable, `nil` where it is not set.
-    /// - Throws: ``Wrong`` for the first file that can't be read, or a missing one of the pair.
+    /// Reads the paths from the variables `TLS_CA_FILE`, `TLS_CERT_FILE` and `TLS_KEY_FILE`.
+    /// - Parameter value: looks up a variable, usually in the environment. An empty value or `nil` means that the
+    ///   variable is not set.
+    /// - Throws: ``Wrong`` if a file cannot be read, or if only one of the certificate and the key is set.
     public init(_ value: (String) -> String?) throws(Wrong) {
         func file(_ variable: String) throws(Wrong) -> String? {
             guard let path = value(variable), !path.isEmpty else { return nil }
@@ -44,7 +49,7 @@ public struct TLSFiles: Sendable, Equatable {
         }
     }
 
-    /// The authorities' file, for libraries that have no default.
+    /// The path in ``authorities``, or else the path of Debian's CA bundle. Use it for libraries that have no default.
     public var trusted: String { authorities ?? "/etc/ssl/certs/ca-certificates.crt" }
 
     /// A hint for the error message when a server closes the connection right after the handshake.

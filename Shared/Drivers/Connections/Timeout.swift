@@ -5,7 +5,7 @@ package struct TimedOut: Error, CustomStringConvertible {
     package var description: String { "timed out after \(timeout)" }
 }
 
-/// Runs an operation for a limited time.
+/// Runs an operation with a timeout.
 ///
 /// After the timeout the operation is cancelled but not awaited, because a call into a C library ignores cancellation.
 /// - Throws: ``TimedOut``, `CancellationError`, or the error of the operation.

@@ -3,9 +3,9 @@ import CarameloConnections
 
 /// An HTTP client on libcurl. Each call blocks its thread until it ends or times out.
 package final class HTTPClient {
-    /// Why there was no answer.
+    /// The error for a request that got no response, or for a libcurl option that could not be set.
     package struct Failure: Error, CustomStringConvertible {
-        /// For people; never a password.
+        /// The reason, for logs and users. It never contains a password.
         package let description: String
     }
 
@@ -13,14 +13,14 @@ package final class HTTPClient {
     private let errorBuffer = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
     private var headers: UnsafeMutablePointer<curl_slist>?
     private let largestAnswer: Int
-    /// Where libcurl's callback puts what arrives.
+    /// The body of the current response, to which libcurl's write callback appends.
     private var response: [UInt8] = []
 
-    /// Does not connect yet.
+    /// Creates a client, which connects on first use.
     /// - Parameters:
     ///   - seconds: the timeout of a call.
     ///   - largestAnswer: the maximum response size in bytes. A larger response is an error.
-    ///   - user: the login's user; nil for none.
+    ///   - user: the user name for HTTP authentication; `nil` for no authentication.
     ///   - headers: sent with each call, such as `Content-Type: application/json`.
     ///   - files: the files for TLS connections.
     ///   - isDirect: whether to bypass the environment's proxy (`HTTPS_PROXY`), as for our own servers.
@@ -52,11 +52,11 @@ package final class HTTPClient {
         errorBuffer.deallocate()
     }
 
-    /// Gets a resource, or posts to it.
+    /// Sends a request and waits for the response.
     /// - Parameters:
-    ///   - body: what to post; nil to get.
-    ///   - method: another one than GET or POST.
-    /// - Returns: the status and the body, whatever the status.
+    ///   - body: the body of a POST request; `nil` for a GET request.
+    ///   - method: an HTTP method to use instead of GET or POST.
+    /// - Returns: the response's status and body. An error status does not throw.
     package func ask(
         _ url: String, posting body: String? = nil, method: String? = nil
     ) throws(Failure) -> (status: Int, body: [UInt8]) {

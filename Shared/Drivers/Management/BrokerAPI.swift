@@ -2,11 +2,12 @@ import CarameloConnections
 import CarameloContract
 import CarameloHTTP
 
-/// RabbitMQ's management API. Each call blocks its thread.
+/// A client for RabbitMQ's management API. Each call blocks its thread.
 package final class BrokerAPI {
     package struct Failure: Error, CustomStringConvertible {
-        /// For display. It never contains a password.
+        /// The reason, for logs and users. It never contains a password.
         package let description: String
+        /// The HTTP status of a refused request; `nil` for other failures, and for a refused login.
         package var status: Int?
     }
 
@@ -14,7 +15,7 @@ package final class BrokerAPI {
     private let base: String
     private let tag: String
 
-    /// Does not connect yet.
+    /// Creates a client, which connects on first use.
     /// - Parameters:
     ///   - url: scheme, host, port and, if the API is not at the root, a path. Its login takes precedence over `login`.
     ///   - tag: the user tag that the caller needs, for error messages.
@@ -38,10 +39,10 @@ package final class BrokerAPI {
         }
     }
 
-    /// The address of a resource below `/api`, made of the parts of its path.
+    /// The URL of a resource below `/api`, built from unescaped path segments.
     package func address(_ path: [String]) -> String { base + path.map(\.percentEncoded).joined(separator: "/") }
 
-    /// Reads a list of resources, or a single one; `nil` if there is no such path.
+    /// Fetches a list of resources or a single resource; `nil` if the broker responds with 404.
     package func read(_ path: String...) throws(Failure) -> [JSON.Object]? {
         do throws(Failure) {
             return try objects(in: send("GET", path))

@@ -2,10 +2,10 @@ import CarameloCCrypto
 import CarameloContract
 
 extension BrokerResource {
-    /// Whether a user has the tag `administrator`.
+    /// Whether this user has the tag `administrator`.
     package var isAdministrator: Bool { texts("tags").contains("administrator") }
 
-    /// Whether a user has this password; `nil` if the broker hides the hash or uses an unknown algorithm.
+    /// Whether this user has the given password; `nil` if the broker hides the hash or uses an unknown algorithm.
     ///
     /// RabbitMQ stores a salt of four bytes, followed by the digest of the salt and the password.
     package func hasPassword(_ password: String) -> Bool? {

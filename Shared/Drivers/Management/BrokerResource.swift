@@ -1,7 +1,7 @@
 import CarameloContract
 
-/// An object such as a queue or a user, with the API's field names. A queue has no statistics in its first seconds,
-/// or while it is down.
+/// A JSON object of the management API, such as a queue or a user. Fields are read by the API's names, and may be
+/// missing: a queue has no statistics in its first seconds, or while it is down.
 package struct BrokerResource: Sendable {
     package let json: JSON.Object
 
@@ -12,7 +12,8 @@ package struct BrokerResource: Sendable {
     package func number(_ name: String) -> Int? { json[name]?.integer.map(Int.init) }
     package func isTrue(_ name: String) -> Bool { json[name]?.bool == true }
 
-    /// An object's members as strings. `nil` if the object is missing. The API may send an empty one as a list.
+    /// The members of a nested object, as strings; `nil` if the field is missing. The API may send an empty object as
+    /// an empty list.
     package func table(_ name: String) -> [String: String]? {
         guard let value = json[name] else { return nil }
         let object = value.object
@@ -29,7 +30,7 @@ package struct BrokerResource: Sendable {
         isTrue("durable") && !isTrue("auto_delete") && !isTrue("exclusive") && !isTrue("internal")
     }
 
-    // Of bindings.
+    // The fields of a binding.
     package var source: String { text("source") }
     package var destination: String { text("destination") }
     package var routingKey: String { text("routing_key") }

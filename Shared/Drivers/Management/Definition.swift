@@ -38,12 +38,12 @@ package struct Definition: Sendable {
     /// The object as JSON.
     package var encoded: String { encoded(replacing: [:]) }
 
-    /// A copy with another value in an existing field.
+    /// Returns a copy in which an existing field has a new value.
     package func setting(_ name: String, to value: some Encodable) -> Definition {
         replacing(name, with: JSON.encode(value))
     }
 
-    /// A copy of a policy with one more key in its definition.
+    /// Returns a copy of this policy with an additional key in its `definition`.
     package func addingPolicyKey(_ key: String, _ value: Int) -> Definition {
         guard let definition = fields.json["definition"]?.spelling else { return self }
         return replacing("definition", with: Array("{\"\(key)\":\(value),".utf8) + definition.dropFirst())
@@ -57,7 +57,7 @@ package struct Definition: Sendable {
         return Definition(kind, json)
     }
 
-    /// Whether the broker's object of the same title needs no change.
+    /// Whether `actual`, the broker's object with the same ``title``, already matches this definition.
     package func isSatisfied(by actual: BrokerResource) -> Bool {
         func same(_ names: String...) -> Bool { names.allSatisfy { fields.text($0) == actual.text($0) } }
         return switch kind {
@@ -74,7 +74,7 @@ package struct Definition: Sendable {
 
     private func encoded(replacing values: [String: [UInt8]]) -> String {
         let members = fields.json.names.compactMap { name in
-            // The spelling of a string lacks the quotation marks.
+            // `spelling` is a value's JSON text, but omits the quotation marks of a string.
             let original = fields.json[name].map { $0.string.map(JSON.encode) ?? Array($0.spelling) }
             return (values[name] ?? original).map { "\"\(name)\":" + String(decoding: $0, as: UTF8.self) }
         }

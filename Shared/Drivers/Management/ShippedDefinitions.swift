@@ -1,7 +1,7 @@
 import CarameloContract
 
-/// What this release needs in a broker. `./dev generate` writes `shipped.json` from the same source as the chart's
-/// `definitions.json` and `helm/publishers`.
+/// The broker definitions that this release requires, read from the embedded `shipped.json`. `./dev generate` writes
+/// that file from the same source as the chart's `definitions.json` and `helm/publishers`.
 package enum ShippedDefinitions {
     /// The users of the services, and `upstream`, `operator`, `monitor` and `chaos`, under their default names.
     package static let users = objects(in: "users").map(BrokerResource.init)
@@ -9,7 +9,7 @@ package enum ShippedDefinitions {
     package static let all = Definition.Kind.allCases.flatMap { kind in
         objects(in: kind.rawValue).map { Definition(kind, $0) }
     }
-    /// The names that no publisher can have.
+    /// The names that must not be used for a publisher.
     package static let reservedNames = file?["reserved_names"]?.array?.compactMap(\.string) ?? []
 
     private static let file = JSON.value(Embedded.shipped_json)?.object
@@ -19,7 +19,8 @@ package enum ShippedDefinitions {
         name.wholeMatch(of: /[A-Za-z0-9_\-]{1,64}/.matchingSemantics(.unicodeScalar)) != nil
     }
 
-    /// Whether some version has shipped every pattern of a permission. Otherwise an operator has edited the permission.
+    /// Whether each pattern of a permission is a pattern that some release has shipped. If not, an operator has edited
+    /// the permission.
     /// - Parameter role: one of ``users``; `nil` if the permission belongs to a publisher.
     package static func isUnedited(_ permission: BrokerResource, role: String?) -> Bool {
         let name = role == nil ? permission.text("user") : "@"
@@ -41,6 +42,7 @@ package enum ShippedDefinitions {
         return sections.flatMap { kind, section in objects(in: section, for: name).map { Definition(kind, $0) } }
     }
 
+    /// Parses a section of the file, with the publisher's name in place of the placeholder `@`.
     private static func objects(in section: String, for publisher: String = "@") -> [JSON.Object] {
         let text = String(decoding: file?[section]?.spelling ?? [], as: UTF8.self).replacing("@", with: publisher)
         // The file is generated and embedded, and callers validate the name.

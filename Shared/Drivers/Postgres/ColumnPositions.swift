@@ -1,13 +1,13 @@
 import Glibc
 
-/// The positions of a result's columns, by name.
+/// Maps the names of a result's columns to their positions.
 ///
-/// Every value of every row needs a lookup. A `Dictionary` would spend most of that time on a hash that resists
-/// attacks, which names from our own statements do not need.
+/// Each value that is read by name needs a lookup. A `Dictionary` would spend most of that time on a
+/// collision-resistant hash, which is unnecessary for names from our own statements.
 @safe struct ColumnPositions {
     typealias Name = UnsafeBufferPointer<UInt8>
 
-    /// The position of a name that several columns have.
+    /// The position that is returned for a name that several columns share.
     static let ambiguous = -1
 
     /// A hash table with linear probing. Most of its slots are empty.
@@ -25,7 +25,7 @@ import Glibc
 
     subscript(name: StaticString) -> Int? { name.withUTF8Buffer { unsafe slots[slot(of: $0)]?.position } }
 
-    /// The slot that has the name, or the empty slot where the name belongs.
+    /// The slot that contains the name, or else the empty slot in which to insert it.
     private func slot(of name: Name) -> Int {
         let hash = unsafe name.count &+ 7 &* Int(name.first ?? 0) &+ 31 &* Int(name.last ?? 0)
         var slot = unsafe hash % slots.count

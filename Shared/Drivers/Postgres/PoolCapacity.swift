@@ -1,7 +1,8 @@
-/// How many connections a pool may keep, given what the server has refused.
+/// The adaptive size limit of a connection pool, which shrinks when the server refuses connections.
 ///
-/// All replicas share the server's limit. A pool that meets the limit releases a third of its connections, and then
-/// grows by one connection at a time. That leaves room for a replica or a quarantine process that has no connection.
+/// All replicas share the server's connection limit. A pool that reaches the limit releases a third of its connections,
+/// and then grows by one connection at a time. This leaves connections for a replica or a quarantine process that has
+/// none.
 struct PoolCapacity {
     /// The capacity while the server accepts all connections.
     let size: Int
@@ -21,12 +22,14 @@ struct PoolCapacity {
         current = max(1, error.code == .connectionLimit ? open - open / 3 : open)
     }
 
-    /// Records that a connection was opened. That ends an outage, but may have taken the last free connection.
+    /// Records that a connection was opened. After an outage, this restores the full size. After a connection limit it
+    /// does not, because the new connection may have been the server's last.
     mutating func recordSuccess() {
         if shortage?.code != .connectionLimit { self = Self(size: size) }
     }
 
-    /// Records that the server had room for a connection besides those of the pool.
+    /// Records that the server has accepted a connection in addition to the pool's connections. The capacity grows by
+    /// one.
     mutating func recordSpareConnection() {
         if current == size { shortage = nil } else { current += 1 }
         recordSuccess()

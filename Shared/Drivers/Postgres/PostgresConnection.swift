@@ -1,14 +1,14 @@
 import CarameloConnections
 import Metrics
 
-/// One connection to PostgreSQL, on a thread of its own or on its owner's.
+/// A connection to PostgreSQL, which runs on its own thread or shares its owner's thread.
 ///
 /// It connects on first use, and reconnects on the next use after a loss. The default timeouts are 5 s to connect to
 /// each address of the server and 30 s for each statement. After a timeout the connection is closed. Cancelling a task
 /// does not interrupt its statement.
 package actor PostgresConnection {
     let thread: ConnectionThread
-    /// Whether its thread is not shared.
+    /// Whether the connection has started its own thread, which it must also stop.
     let ownsThread: Bool
     private let url: String
     private let applicationName: String
@@ -18,18 +18,18 @@ package actor PostgresConnection {
     private let connectSeconds: Int
 
     private var link: PostgresLink?
-    /// Whether a pooler such as PgBouncer is in front of the server. It may run each transaction in another, shared
-    /// session. So nothing that outlives a transaction may be left in a session, or expected there.
+    /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a different,
+    /// shared session, so the connection must neither set nor rely on session state.
     private var isPooled = false
-    /// The statements that were used on this connection, by their text.
+    /// The statements that have been used on this connection, keyed by their SQL text.
     private var statementCache: [String: Prepared] = [:]
-    /// By kind of statement.
+    /// The duration metric for each ``StatementKind``.
     private var timers: [String: Timer] = [:]
     private var nextName = 0
     private var isInTransaction = false
-    /// The first failure inside the transaction, after which the server refuses everything but its end.
+    /// The first error in the current transaction. After an error, the server accepts only the end of the transaction.
     private var failure: PostgresError?
-    /// The statements that are sent with the next one.
+    /// The statements to send in the next round trip.
     private var queued: [QueuedStatement] = []
 
     private struct Prepared {
@@ -39,14 +39,14 @@ package actor PostgresConnection {
     }
 
     private static let maxAttempts = 20
-    /// Further texts are not prepared, so that generated ones don't fill the server.
+    /// The maximum number of prepared statements. It keeps generated SQL from filling the server's memory.
     private static let maxPrepared = 500
 
-    /// Does not connect yet.
+    /// Creates a connection, which opens on first use.
     /// - Parameters:
-    ///   - url: libpq's URI; check it with `problem(inURL:)` before.
-    ///   - applicationName: the name that the server shows for this connection, unless the URL has another.
-    ///   - files: for TLS, unless the URL names others.
+    ///   - url: a libpq connection URI. Validate it first with `problem(inURL:)`.
+    ///   - applicationName: the name that the server shows for this connection, unless the URL sets a name.
+    ///   - files: the TLS files, unless the URL names other files.
     ///   - statementLimit: the timeout for a statement.
     ///   - connectSeconds: the timeout for connecting to an address.
     package init(
@@ -58,7 +58,8 @@ package actor PostgresConnection {
             connectSeconds: connectSeconds, thread: nil)
     }
 
-    /// - Parameter thread: a thread to share, whose other users can wait for this connection; `nil` for one of its own.
+    /// - Parameter thread: a thread to share; `nil` to start a new thread. Each statement blocks the thread's other
+    ///   users.
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
         statementLimit: Duration = .seconds(30), idleTimeout: Duration? = nil, connectSeconds: Int = 5,
@@ -80,9 +81,10 @@ package actor PostgresConnection {
 
     /// Runs `body` on the connection's thread, in one transaction that is rolled back if `body` throws.
     ///
-    /// After a deadlock or a serialization failure `body` is retried at once, up to 20 attempts in all. So it must have
-    /// no effects besides its statements. A failed statement fails the transaction, even if `body` catches the error.
-    /// Unless `body` is a single `try …`, it must say what it throws: `{ db throws(PostgresError) in … }`.
+    /// After a deadlock or a serialization failure, `body` is retried at once, up to 20 attempts in all. It must
+    /// therefore have no side effects besides its statements. A failed statement fails the transaction, even if `body`
+    /// catches the error. Unless `body` is a single `try …`, it must declare its error type: `{ db
+    /// throws(PostgresError) in … }`.
     /// - Throws: the error of `body`, or the failure to begin or to commit. If `isUnavailable` is true, the
     ///   transaction may have been committed nevertheless.
     package func transaction<T: Sendable>(
@@ -103,10 +105,11 @@ package actor PostgresConnection {
         return value
     }
 
-    /// Runs one statement. Outside of `transaction` it is a transaction of its own, and is retried like one.
+    /// Runs one statement. Outside of `transaction`, the statement is its own transaction, and is retried after a
+    /// deadlock or a serialization failure.
     ///
-    /// It is prepared at its first use on each connection, so `sql` should be constant. Services use ``run(_:)``, which
-    /// numbers the parameters and keeps values out of the text.
+    /// The statement is prepared at its first use on each connection, so `sql` should be constant. Services use
+    /// ``run(_:)``, which numbers the parameters and keeps values out of the SQL text.
     /// - Throws: when the server refuses the statement, and for a lost or silent connection.
     package func query(_ sql: String, _ parameters: [PostgresParameter] = []) throws(PostgresError) -> PostgresRows {
         try rows(of: enqueue(QueuedStatement(sql, parameters)))
@@ -126,8 +129,8 @@ package actor PostgresConnection {
         return statement
     }
 
-    /// Runs several statements without parameters, separated by `;`, in one transaction unless they say otherwise
-    /// (for migrations). They share the timeout of one statement.
+    /// Runs a script of statements without parameters, separated by `;`, such as a migration. The statements run in one
+    /// transaction unless the script controls transactions itself. The whole script has the timeout of one statement.
     /// - Throws: the error of the first statement that failed.
     package func execute(script: String) throws(PostgresError) {
         try sendQueued()
@@ -161,7 +164,7 @@ package actor PostgresConnection {
         } catch {
             queued = []
             failure = nil
-            // If that fails, closing the connection rolls back, too.
+            // If ROLLBACK fails, close the connection, which also rolls the transaction back.
             do throws(PostgresError) { try execute(script: "ROLLBACK") } catch { close() }
             throw error
         }
@@ -177,7 +180,8 @@ package actor PostgresConnection {
     }
 
     private func sendQueued() throws(PostgresError) {
-        // The failure may have come before BEGIN was sent, and then the server would not refuse what follows.
+        // Send nothing after a failure. If the failure came before BEGIN was sent, the server would run the remaining
+        // statements outside the transaction.
         if let failure { throw failure }
         if queued.isEmpty { return }
         let statements = queued
@@ -203,7 +207,7 @@ package actor PostgresConnection {
         }
     }
 
-    /// Runs `body` with the open connection, and closes that if it broke.
+    /// Runs `body` with an open link. Closes the link if it has broken, or if the server has become read-only.
     private func withLink<T>(_ body: (PostgresLink) throws(PostgresError) -> T) throws(PostgresError) -> T {
         let link = try usableLink()
         do throws(PostgresError) {
@@ -217,7 +221,7 @@ package actor PostgresConnection {
 
     private func usableLink() throws(PostgresError) -> PostgresLink {
         if let link, isInTransaction || !link.isClosed { return link }
-        // The rest of a transaction must not run outside of it, on another connection.
+        // Do not reconnect within a transaction, because its remaining statements would run outside the transaction.
         if isInTransaction { throw failure ?? PostgresError(.connectionLost, "closed within the transaction") }
         close()
         let login = try logIn()
@@ -226,7 +230,7 @@ package actor PostgresConnection {
     }
 
     /// Connects on a temporary thread, so that a slow login does not block the other users of a shared thread.
-    /// - Returns: why the connection could not be opened.
+    /// - Returns: the error if the connection could not be opened; otherwise `nil`.
     nonisolated func open() async -> PostgresError? {
         let loginThread = ConnectionThread(name: "postgres login")
         defer { loginThread.stop() }
@@ -267,7 +271,8 @@ package actor PostgresConnection {
                 return try link.execute(pipeline: calls, within: statementLimit)
             }
         } catch {
-            // A migration makes many stale at once. They get new names, since the server still has the old ones.
+            // A migration invalidates many prepared statements at once, so forget all of them. They are prepared again
+            // under new names, because the old names still exist on the server.
             if error.isStaleStatement { statementCache = [:] }
             throw error
         }
@@ -287,7 +292,7 @@ package actor PostgresConnection {
         return prepared
     }
 
-    /// Measures a round trip, even a failed one.
+    /// Records the duration of a round trip, even if it fails.
     private func timed<T>(_ timer: Timer, _ body: () throws(PostgresError) -> T) throws(PostgresError) -> T {
         let start = ContinuousClock.now
         defer { timer.record(duration: ContinuousClock.now - start) }

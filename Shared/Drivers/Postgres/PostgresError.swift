@@ -1,20 +1,21 @@
 /// A failure of PostgreSQL or of the connection to it.
 package struct PostgresError: Error, Sendable, CustomStringConvertible {
     package enum Code: Sendable, Equatable {
-        /// There is no connection, or it was lost. A `COMMIT` on its way may have taken effect.
+        /// There is no connection, or it was lost. A `COMMIT` in flight may have taken effect.
         case connectionLost
-        /// The server or its pooler has no room for another connection.
+        /// The server or its pooler has reached its connection limit.
         case connectionLimit
-        /// No response, or no free connection, in time. A statement on its way may still take effect.
+        /// The wait for a response or for a free connection has timed out. A statement in flight may still take effect.
         case timedOut
         /// The server refused a statement, with its SQLSTATE of five characters.
         case server(sqlState: String)
-        /// The result is not what the caller expects: no such column or row, a null, another type.
+        /// The result differs from what the caller expects: a column or row is missing, or a value is null or has
+        /// another type.
         case unexpectedResult
     }
 
     package let code: Code
-    /// The message of the server or the client library. In class 22 (a value was refused) it may quote the value.
+    /// The message of the server or the client library. For SQLSTATE class 22 (data exception), it may quote a value.
     package let message: String
 
     init(_ code: Code, _ message: String) {
@@ -22,7 +23,7 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
         self.message = message
     }
 
-    /// The kind and the message for logs, without any value of a statement.
+    /// A description for logs, which omits messages that may quote a statement's values.
     package var description: String {
         switch code {
         case .connectionLost: "PostgreSQL is unavailable: \(message)"
@@ -34,8 +35,9 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Whether the server is at fault, so that the same statement may succeed later. It may be unreachable, starting,
-    /// stopping, read-only, out of resources, too slow or locked for too long, or refuse the login or a table.
+    /// Whether the cause is the server's state, so that the same statement may succeed later. The server may be
+    /// unreachable, starting, stopping, read-only, out of resources or too slow, a lock may be held for too long, or
+    /// the login or access to a table may be refused.
     package var isUnavailable: Bool {
         switch code {
         case .connectionLost, .connectionLimit, .timedOut: true
@@ -46,8 +48,8 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Whether the statement can be retried at once, after a deadlock or a conflict between transactions.
-    /// `transaction` and `query` have done so many times before they throw this.
+    /// Whether the error is a deadlock or a serialization failure, after which the statement can be retried at once.
+    /// `transaction` and `query` throw such an error only after their own retries.
     package var isRetryable: Bool {
         code == .server(sqlState: "40001") || code == .server(sqlState: "40P01")
     }
@@ -55,10 +57,11 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     /// Whether the statement has waited for a lock for longer than `lock_timeout`.
     package var isLockTimeout: Bool { code == .server(sqlState: "55P03") }
 
-    /// Whether the server is read-only: after a failover the address may lead to another one.
+    /// Whether the server is read-only. After a failover, a new connection to the same address may reach the new
+    /// primary.
     var isReadOnly: Bool { code == .server(sqlState: "25006") }
 
-    /// Whether a prepared statement no longer fits the tables, after a migration, or is gone from the server.
+    /// Whether a prepared statement no longer matches its tables after a migration, or no longer exists on the server.
     var isStaleStatement: Bool {
         code == .server(sqlState: "0A000") || code == .server(sqlState: "26000")
     }

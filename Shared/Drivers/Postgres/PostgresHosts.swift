@@ -1,14 +1,14 @@
 import CarameloLocking
 
-/// The hosts of a URL among which the primary is looked for.
+/// Searches the hosts of a connection URL for the primary.
 ///
-/// libpq always begins with the first host. After a failover that may be a lost machine, and each new connection would
-/// wait for it until the timeout. So the search begins with the host that was the primary last.
+/// libpq always tries the first host first. After a failover that host may be down, and each new connection would wait
+/// for its timeout. This search therefore begins with the last known primary.
 struct PostgresHosts {
     /// A host and its port, as settings of libpq that replace the URL's lists.
     typealias Host = [(String, String)]
 
-    /// The position of the last primary, by URL. All connections of the process share it.
+    /// The index of the last known primary, keyed by URL and shared by all connections of the process.
     private static let lastPrimary = Locked<[String: Int]>([:])
 
     private let url: String
@@ -19,7 +19,9 @@ struct PostgresHosts {
         hosts = Self.hosts(in: url.options) ?? [[]]
     }
 
-    /// - Returns: nil if libpq gets the URL whole: it has one host, or its options choose among them in another way.
+    /// Splits the URL's lists of hosts and ports into separate hosts.
+    /// - Returns: `nil` if libpq should choose the host itself, for example because the URL has only one host or
+    ///   selects another strategy.
     private static func hosts(in options: [String: String]) -> [Host]? {
         let wantsPrimary = ["read-write", "primary"].contains(options["target_session_attrs"] ?? "read-write")
         let isInOrder = (options["load_balance_hosts"] ?? "disable") == "disable"
@@ -27,7 +29,7 @@ struct PostgresHosts {
         let names = items(of: options["host"])
         let ports = items(of: options["port"])
         guard names.count > 1, !names.contains("") else { return nil }
-        // One port is that of all hosts.
+        // A single port applies to all hosts.
         if ports.count <= 1 { return names.map { [("host", $0)] } }
         guard ports.count == names.count else { return nil }
         return zip(names, ports).map { [("host", $0), ("port", $1.isEmpty ? "5432" : $1)] }
@@ -37,9 +39,9 @@ struct PostgresHosts {
         list?.split(separator: ",", omittingEmptySubsequences: false).map(String.init) ?? []
     }
 
-    /// Tries one host after the other.
+    /// Tries each host in turn, beginning with the last known primary.
     /// - Returns: the first connection that `connect` makes.
-    /// - Throws: the reasons of all hosts, in the URL's order.
+    /// - Throws: an error that joins the messages of all hosts, in the URL's order.
     func first<Connection>(
         _ connect: (Host) throws(PostgresError) -> Connection
     ) throws(PostgresError) -> Connection {

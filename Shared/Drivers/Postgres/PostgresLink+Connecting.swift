@@ -3,8 +3,9 @@ import CarameloConnections
 import Glibc
 
 extension PostgresLink {
-    /// The kernel ends a connection to a machine that has not answered for 10 s, whether it is idle or waits for a
-    /// result. A server that is only slow still answers these probes.
+    /// TCP keepalive settings, with which the kernel closes a connection after 10 s without a response from the
+    /// server's machine. They apply both to idle connections and during a statement. A server that is merely slow still
+    /// acknowledges the probes.
     private static let keepalives = [
         ("keepalives_idle", "4"), ("keepalives_interval", "2"), ("keepalives_count", "3"),
         ("tcp_user_timeout", "10000"),
@@ -16,7 +17,8 @@ extension PostgresLink {
         url: String, applicationName: String, files: TLSFiles, timeoutSeconds: Int
     ) throws(PostgresError) -> PostgresLink {
         let url = try read(url)
-        // libpq's own default verifies nothing, and does without TLS if the server has none.
+        // libpq's default verifies no certificate, and falls back to plain text if the server has no TLS. If a CA file
+        // is configured, require full verification instead.
         let isVerified = unsafe getenv("PGSSLMODE") == nil && (files.authorities != nil || url.namesAuthorities)
         var settings = keepalives + [("application_name", applicationName), ("target_session_attrs", "read-write")]
         for (name, value) in [
@@ -25,7 +27,7 @@ extension PostgresLink {
         ] {
             if let value { settings.append((name, value)) }
         }
-        // libpq uses the last value of a setting, so the URL (`dbname`) can change those before it.
+        // libpq uses the last value of each setting, so the URL (`dbname`) can override the settings before it.
         settings += [("dbname", url.text), ("client_encoding", "UTF8"), ("connect_timeout", String(timeoutSeconds))]
         let mustBeWritable = (url.options["target_session_attrs"] ?? "read-write") == "read-write"
         return try PostgresHosts(url).first { host throws(PostgresError) in
@@ -40,8 +42,10 @@ extension PostgresLink {
         do { return try PostgresURL(url) } catch { throw PostgresError(.connectionLost, error.description) }
     }
 
-    /// libpq believes what it is told at the login. PgBouncer tells its server's role as of its first connection, and
-    /// that may have been promoted or demoted since. So the server itself is asked, too.
+    /// Opens a connection, and verifies with a query that the server is writable.
+    ///
+    /// libpq trusts the role that is reported at login. PgBouncer, however, reports the role that the server had at
+    /// PgBouncer's first connection, and the server may have been promoted or demoted since.
     private static func openWritable(
         _ settings: [(String, String)], within limit: Duration
     ) throws(PostgresError) -> PostgresLink {
@@ -60,8 +64,8 @@ extension PostgresLink {
         return link
     }
 
-    /// The first statement of a connection. A pooler accepts each login, but holds this statement until a session is
-    /// free.
+    /// Asks the server whether it is writable. As the connection's first statement, this also detects an exhausted
+    /// pooler, which accepts every login but delays the first statement until a session is free.
     private func isWritable(within limit: Duration) throws(PostgresError) -> Bool {
         do {
             return try run(script: "SHOW transaction_read_only", within: limit).text(row: 0, column: 0) == "off"
@@ -82,7 +86,7 @@ extension PostgresLink {
         }
         guard let opened = unsafe opened else { throw PostgresError(.connectionLost, "out of memory") }
         guard unsafe PQstatus(opened) == CONNECTION_OK, unsafe PQsetnonblocking(opened, 1) == 0 else {
-            // A line for each address that was tried; lines that begin with a tab only guess.
+            // The message has a line for each address that was tried. Indented lines are only libpq's hints.
             let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
             let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
             let code: PostgresError.Code =
@@ -96,9 +100,9 @@ extension PostgresLink {
 
     /// Whether a login was refused because of a connection limit.
     ///
-    /// PgBouncer names the setting, such as `(max_client_conn)`. PostgreSQL translates its messages, and libpq shows
-    /// the SQLSTATE of a login only if the verbosity was set before. So a login that the server has refused is
-    /// repeated.
+    /// PgBouncer's message names the setting, such as `(max_client_conn)`. PostgreSQL's messages may be translated, so
+    /// only the SQLSTATE is reliable. libpq shows the SQLSTATE only if the verbosity was set before the login, so this
+    /// method repeats the refused login.
     private static func isAtConnectionLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
         if message.contains("(max_") { return true }
         // Two spaces follow the severity of a server's message.
@@ -108,7 +112,7 @@ extension PostgresLink {
         return unsafe String(cString: PQerrorMessage(failed)).contains(":  53300")
     }
 
-    /// The settings that may cause a failure of TLS, to be added to libpq's message.
+    /// A suffix for libpq's message that names the settings to check after a TLS failure; empty for other failures.
     private static func hint(on message: String) -> String {
         if message.contains("certificate verify failed") {
             return

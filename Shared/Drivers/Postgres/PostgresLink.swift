@@ -1,29 +1,29 @@
 import CarameloCLibPQ
 import Glibc
 
-/// One open connection of libpq, until it fails.
+/// Wraps one open libpq connection, and adds timeouts to its calls. A link is discarded when its connection fails.
 ///
-/// Not Sendable, so that it stays with its actor and the actor's thread.
+/// The class is not `Sendable`, which confines it to its actor's thread.
 @safe final class PostgresLink {
     private let connection: OpaquePointer
     /// True after a timeout or a network failure. The last statement's result is unknown, and nothing more is sent.
     private(set) var isBroken = false
 
-    /// Owns `connection` from now on.
+    /// Takes ownership of `connection`.
     init(_ connection: OpaquePointer) {
         unsafe self.connection = connection
     }
 
     deinit { unsafe PQfinish(connection) }
 
-    /// The server's process for this connection, as the server or a pooler told at the login.
+    /// The backend's process id, as reported at login by the server or by a pooler.
     var backendPID: Int32 { unsafe PQbackendPID(connection) }
 
-    /// The host and the port, for messages.
+    /// The host and port, for error messages.
     var address: String { unsafe "\(String(cString: PQhost(connection))):\(String(cString: PQport(connection)))" }
 
-    /// Whether the server closed the idle connection. Any incoming data counts as that: other unsolicited messages are
-    /// so rare that reconnecting is good enough.
+    /// Whether the server has closed the idle connection. Any readable data is treated as a close, because other
+    /// unsolicited messages are rare, and reconnecting does no harm.
     var isClosed: Bool {
         if isBroken { return true }
         var descriptor = unsafe pollfd(fd: PQsocket(connection), events: Int16(POLLIN), revents: 0)
@@ -53,8 +53,8 @@ import Glibc
         try result(of: send(call), within: limit)
     }
 
-    /// Executes statements in one round trip, with libpq's pipeline mode. The server skips those after a failure.
-    /// Outside of a transaction they share an implicit transaction.
+    /// Executes statements in one round trip, with libpq's pipeline mode. After a failure, the server skips the
+    /// remaining statements. Outside of a transaction, the statements share one implicit transaction.
     /// - Returns: a result for each statement.
     func execute(pipeline calls: [Call], within limit: Duration) throws(PostgresError) -> [PostgresResult] {
         guard unsafe PQenterPipelineMode(connection) == 1, calls.allSatisfy({ send($0) == 1 }),
@@ -82,7 +82,8 @@ import Glibc
         }
     }
 
-    /// Reads the whole response to a request: the last result, or the first error.
+    /// Reads the whole response to a request. Returns the last result, or throws the first error.
+    /// - Parameter isQueued: the return value of the `PQsend…` call, which is 1 on success.
     private func result(of isQueued: Int32, within limit: Duration) throws(PostgresError) -> PostgresResult {
         guard isQueued == 1 else { throw markBroken() }
         let results = try readResults(until: .now + limit)
@@ -104,7 +105,7 @@ import Glibc
             if isFlushed, unsafe PQisBusy(connection) == 0 {
                 guard let next = unsafe PQgetResult(connection) else { break }
                 results.append(unsafe PostgresResult(next))
-                // The connection would stay in COPY for ever.
+                // COPY is not supported, and the connection would never leave the COPY state.
                 if results.last?.error?.code == .unexpectedResult { isBroken = true }
             } else {
                 try wait(forWriting: !isFlushed, until: deadline)

@@ -1,5 +1,5 @@
-/// A value for `$1`, `$2`, … of a statement. All are sent as text, so the SQL must name a type that is not evident
-/// (`$1::text[]`, `$2::jsonb`).
+/// A value for a statement's parameter `$1`, `$2` and so on. All values are sent as text, so the SQL needs a cast
+/// wherever the server cannot infer the type (`$1::text[]`, `$2::jsonb`).
 package enum PostgresParameter: Sendable, Equatable {
     /// Text, and other types that are written as text: `jsonb`, `timestamptz`, `uuid`, ….
     case text(String?)
@@ -20,7 +20,8 @@ extension PostgresParameter: ExpressibleByStringLiteral, ExpressibleByIntegerLit
 }
 
 extension PostgresParameter {
-    /// The first value of an array, or null if it is empty. It is for a statement that takes a single row.
+    /// The first element of an array, or null if the array is empty. Use it for a statement that takes a single row. A
+    /// scalar value is returned unchanged.
     package var only: PostgresParameter {
         switch self {
         case .text, .int, .bool: self
@@ -40,7 +41,7 @@ extension PostgresParameter {
 }
 
 extension String {
-    /// `utf8.contains(where:)`, several times as fast.
+    /// Equivalent to `utf8.contains(where:)`, but several times as fast.
     fileprivate func hasByte(where isWanted: (UInt8) -> Bool) -> Bool {
         unsafe utf8.withContiguousStorageIfAvailable { unsafe $0.contains(where: isWanted) }
             ?? utf8.contains(where: isWanted)
@@ -48,8 +49,8 @@ extension String {
 }
 
 extension CStrings {
-    /// The parameters as libpq takes them.
-    /// - Throws: SQLSTATE 22021 for U+0000, at which the value would end in C.
+    /// Encodes the parameters in PostgreSQL's text format.
+    /// - Throws: SQLSTATE 22021 if a value contains U+0000, which would truncate the C string.
     init(_ parameters: [PostgresParameter]) throws(PostgresError) {
         self.init()
         for parameter in parameters {
@@ -71,7 +72,7 @@ extension CStrings {
 
     private static func text(_ value: Bool) -> String { value ? "t" : "f" }
 
-    /// A PostgreSQL array literal such as `{"a","b \" c",NULL}`.
+    /// Appends an array literal such as `{"a","b \" c",NULL}`.
     private mutating func appendArray<Value>(_ values: [Value?], _ appendValue: (inout CStrings, Value) -> Void) {
         begin()
         append(byte: UInt8(ascii: "{"))
@@ -83,7 +84,8 @@ extension CStrings {
         end()
     }
 
-    /// Always in quotes, so that braces, commas, blanks, empty texts and the word NULL need no special treatment.
+    /// Appends an array element. It is always quoted, so that braces, commas, spaces, empty strings and the word NULL
+    /// need no special treatment.
     private mutating func appendQuoted(_ text: String) {
         let mustEscape = { (byte: UInt8) in byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") }
         append(byte: UInt8(ascii: "\""))
@@ -99,7 +101,7 @@ extension CStrings {
     }
 }
 
-/// The strings for one call of a C function, all in one buffer.
+/// An array of C strings for one call of a C function, stored in a single buffer.
 struct CStrings {
     private var bytes: [UInt8] = []
     /// Where each string starts; `nil` is a null pointer.
@@ -120,7 +122,7 @@ struct CStrings {
         end()
     }
 
-    /// Begins a string that `appendBytes` and `append(byte:)` fill, until `end`.
+    /// Begins a string. Fill it with `appendBytes` and `append(byte:)`, and terminate it with `end()`.
     mutating func begin() { starts.append(bytes.count) }
 
     mutating func appendBytes(_ string: String) { bytes.append(contentsOf: string.utf8) }

@@ -1,9 +1,10 @@
 import CarameloConnections
 import CarameloLocking
 
-/// Connections to one database, opened when they are needed.
+/// A pool of connections to one database, which are opened on demand.
 ///
-/// Only open connections are lent. If the server refuses a further connection, the callers share the open ones.
+/// The pool lends only open connections. If the server refuses an additional connection, the callers share the existing
+/// connections.
 package final class PostgresPool: Sendable {
     private struct Waiter {
         let id: Int
@@ -12,11 +13,11 @@ package final class PostgresPool: Sendable {
 
     private struct State {
         var capacity: PoolCapacity
-        /// The least recently used first.
+        /// The idle connections, least recently used first.
         var idle: [PostgresConnection] = []
-        /// The idle and the lent connections.
+        /// The number of idle and lent connections.
         var open = 0
-        /// The connections that are logging in.
+        /// The number of connections that are logging in.
         var opening = 0
         var waiters: [Waiter] = []
         var nextID = 0
@@ -28,22 +29,23 @@ package final class PostgresPool: Sendable {
             return true
         }
 
-        /// An idle connection on the caller's thread, which saves a thread switch. A caller without such a thread gets
-        /// a connection that has its own thread.
+        /// Takes an idle connection that runs on the caller's thread, which saves a thread switch. If `thread` is
+        /// `nil`, takes a connection that has its own thread.
         mutating func takeMatching(_ thread: ConnectionThread?) -> PostgresConnection? {
             idle.lastIndex { thread == nil ? $0.ownsThread : $0.thread === thread }.map { idle.remove(at: $0) }
         }
 
-        /// A connection on another caller's thread would block that caller, so it is the last choice.
+        /// Takes any idle connection. A connection on another caller's thread is the last choice, because its
+        /// statements would block that caller.
         mutating func takeAny(_ thread: ConnectionThread?) -> PostgresConnection? {
             takeMatching(thread) ?? takeMatching(nil) ?? idle.popLast()
         }
     }
 
-    /// How long a caller waits for its own new connection, before it accepts another.
+    /// How long a caller waits for its new connection to log in, before it accepts any other connection.
     private static let loginWait = Duration.milliseconds(200)
-    /// The statements of a transaction follow each other at once. A client that pauses for so long is frozen or cut
-    /// off, and other replicas may be waiting for its locks.
+    /// How long the server lets a transaction stay idle. Our statements follow each other without a pause, so a client
+    /// that is idle for this long is frozen or cut off, and other replicas may be waiting for its locks.
     private static let idleTimeout = Duration.seconds(5)
 
     private let url: String
@@ -55,15 +57,15 @@ package final class PostgresPool: Sendable {
 
     var waitingCount: Int { state.withLock { $0.waiters.count } }
 
-    /// Why the pool works with fewer connections than its size; `nil` if the server accepts further connections, or if
-    /// none is open. In that case the callers get the error.
+    /// The error that has reduced the pool's capacity; `nil` if the pool has its full size. It is also `nil` if no
+    /// connection is open, because the callers then receive the error directly.
     package var shortage: PostgresError? { state.withLock { $0.open > 0 ? $0.capacity.shortage : nil } }
 
-    /// Does not connect yet.
+    /// Creates a pool, which connects on first use.
     /// - Parameters:
-    ///   - url: libpq's URI, as for `PostgresConnection`.
+    ///   - url: a libpq connection URI, as for `PostgresConnection`.
     ///   - applicationName: the name that the server shows for these connections.
-    ///   - files: for TLS, unless the URL names others.
+    ///   - files: the TLS files, unless the URL names other files.
     ///   - size: the maximum number of connections, at least 1.
     package convenience init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int
@@ -81,7 +83,7 @@ package final class PostgresPool: Sendable {
         self.waitTimeout = waitTimeout
     }
 
-    /// Lends a connection to `body`, which must not keep it. The task that has waited longest gets the next one.
+    /// Lends a connection to `body`, which must not keep it. Waiting tasks are served in the order of their arrival.
     /// - Throws: what `body` throws; the error of the login if no connection is open; `PostgresError` with `.timedOut`
     ///   when no connection became free within 30 s; `CancellationError` when the task was cancelled while it waited.
     package nonisolated(nonsending) func with<T>(
@@ -106,8 +108,9 @@ package final class PostgresPool: Sendable {
         try await with { connection in try await connection.transaction(body) }
     }
 
-    /// Opens and closes a further connection, to learn whether the server has room. Call it regularly: a reduced pool
-    /// grows only after this check, and a full pool would otherwise not notice that other replicas get no connection.
+    /// Opens and closes an extra connection, to test whether the server is at its connection limit. Call it regularly:
+    /// a reduced pool grows only after this check, and a full pool would otherwise not notice that other replicas get
+    /// no connection.
     package func checkRoom() async {
         let connection = newConnection(on: nil)
         let failure = await connection.open()
@@ -146,7 +149,7 @@ package final class PostgresPool: Sendable {
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
                 update { $0.waiters.append(Waiter(id: id, continuation: continuation)) }
-                // An earlier cancellation has not found the waiter.
+                // If the task was cancelled earlier, the cancellation handler ran before this waiter was queued.
                 if Task.isCancelled { failWaiter(id, CancellationError()) }
             }
         } onCancel: {
@@ -189,8 +192,8 @@ package final class PostgresPool: Sendable {
         return failed == nil ? nil : failure
     }
 
-    /// Changes the state. Then closes the idle connections beyond the capacity, gives the others to waiting callers,
-    /// and opens a connection if callers still wait.
+    /// Applies a change to the state, and rebalances the pool: closes idle connections beyond the capacity, gives the
+    /// other idle connections to waiting callers, and opens a connection if callers are still waiting.
     @discardableResult
     private func update<T>(_ change: (inout State) -> T) -> T {
         var surplus: [PostgresConnection] = []

@@ -1,17 +1,17 @@
 import CarameloCLibPQ
 import Glibc
 
-/// The server's result for one statement.
+/// Wraps libpq's result of one statement.
 ///
-/// @unchecked because a result does not change any more, and may be read from any thread.
+/// The conformance to `Sendable` is unchecked. A libpq result is immutable, and may be read from any thread.
 @safe final class PostgresResult: @unchecked Sendable {
     private let result: OpaquePointer
     let rowCount: Int
     let columnCount: Int
-    /// Empty if there are no rows.
+    /// The columns' positions by name; empty if the result has no rows.
     let positions: ColumnPositions
 
-    /// Owns `result` from now on.
+    /// Takes ownership of `result`.
     init(_ result: OpaquePointer) {
         unsafe self.result = result
         rowCount = unsafe Int(PQntuples(result))
@@ -31,20 +31,21 @@ import Glibc
     /// The number of affected rows, from the end of the command's tag.
     var affected: Int { unsafe Int(String(cString: PQcmdTuples(result))) ?? 0 }
 
-    /// The name of an existing column.
+    /// The name of a column, which must exist.
     func name(ofColumn column: Int) -> String {
         unsafe PQfname(result, Int32(column)).map { unsafe String(cString: $0) } ?? ""
     }
 
-    /// The value at an existing row and column; nil for null.
+    /// The value at a row and column, which must exist; `nil` for null.
     func text(row: Int, column: Int) -> String? { unsafe value(row, column).map { unsafe String(cString: $0) } }
 
-    /// The same as an integer, which is read in place; `.some(nil)` if the value is not an integer.
+    /// Parses a value as an integer, usually without allocating a string.
+    /// - Returns: `nil` for null, and `.some(nil)` if the value is not an integer.
     func integer(row: Int, column: Int) -> Int?? {
         guard let start = unsafe value(row, column) else { return nil }
         var end = 0
         var number = 0
-        // Up to 18 digits cannot overflow.
+        // The fast path handles up to 18 digits, which cannot overflow. `Int` parses longer and negative numbers.
         while end < 18, case let digit = unsafe Int(start[end]) - Int(UInt8(ascii: "0")), 0...9 ~= digit {
             number = number &* 10 &+ digit
             end += 1
@@ -58,7 +59,7 @@ import Glibc
         return unsafe start[0] == 0 && PQgetisnull(result, Int32(row), Int32(column)) != 0 ? nil : start
     }
 
-    /// The error with which the server refused the statement, `nil` if it didn't.
+    /// The statement's error; `nil` if the statement succeeded or was skipped.
     var error: PostgresError? {
         switch status {
         case PGRES_COMMAND_OK, PGRES_TUPLES_OK, PGRES_EMPTY_QUERY: return nil
@@ -73,7 +74,8 @@ import Glibc
             let text = unsafe String(cString: PQresultErrorMessage(result))
             return PostgresError(.connectionLost, message ?? firstLine(text))
         }
-        // By our own statement_timeout, or by an operator's pg_cancel_backend: either way it is tried again.
+        // 57014 means that `statement_timeout` or an operator's `pg_cancel_backend` has cancelled the statement. Both
+        // count as a timeout, so that the work is retried.
         let isTimeout = state == "57014"
         return PostgresError(isTimeout ? .timedOut : .server(sqlState: state), message ?? "no message")
     }
@@ -83,7 +85,7 @@ import Glibc
     }
 }
 
-/// The first line of a message of libpq, which says what happened.
+/// The first line of a libpq message, which states the error without details and hints.
 func firstLine(_ text: String) -> String {
     text.split(separator: "\n").first.map(String.init) ?? "no message"
 }

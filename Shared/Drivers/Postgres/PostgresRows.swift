@@ -20,7 +20,7 @@ package struct PostgresRows: RandomAccessCollection, Sendable {
 /// One row. Its columns are read by name, or by position from 0.
 ///
 /// Every accessor throws `.unexpectedResult` if the column is missing or ambiguous, or if the value has another type.
-/// Those with a non-optional result also throw it for null.
+/// Accessors with a non-optional result also throw that error for null.
 package struct PostgresRow: Sendable {
     fileprivate let result: PostgresResult
     fileprivate let index: Int

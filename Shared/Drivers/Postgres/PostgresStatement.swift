@@ -20,7 +20,7 @@ package struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
 
     package init(stringInterpolation: StringInterpolation) { self = stringInterpolation.statement }
 
-    /// The statements, separated by commas.
+    /// Joins fragments with commas.
     package init(list: [PostgresStatement]) {
         for (index, element) in list.enumerated() {
             if index > 0 { parts.append(.sql(", ")) }
@@ -38,7 +38,7 @@ package struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
             case .sql(let sql):
                 sql.withUTF8Buffer { unsafe bytes.append(contentsOf: $0) }
             case .constant(let number):
-                // A minus sign before a negative number would start a comment.
+                // Parenthesize a negative number, because a preceding minus sign would form `--` and start a comment.
                 bytes.append(contentsOf: (number < 0 ? "(\(number))" : String(number)).utf8)
             case .parameter(let binding):
                 let index = bindings.firstIndex { $0 === binding } ?? bindings.count
@@ -50,7 +50,7 @@ package struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
         return (String(decoding: bytes, as: UTF8.self), bindings.map(\.value))
     }
 
-    /// What a statement can interpolate.
+    /// Defines the values that can be interpolated into a statement.
     package struct StringInterpolation: StringInterpolationProtocol {
         fileprivate var statement = PostgresStatement(list: [])
 
@@ -59,23 +59,24 @@ package struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
         }
 
         package mutating func appendLiteral(_ sql: StaticString) { statement.parts.append(.sql(sql)) }
-        /// SQL text, such as the name of a column.
+        /// Inserts SQL text, such as a column name.
         package mutating func appendInterpolation(sql: StaticString) { appendLiteral(sql) }
-        /// A number in the SQL text, where the planner can see it. Each value makes another prepared statement.
+        /// Inserts a number as a literal, which the planner can see. Each distinct value creates another prepared
+        /// statement.
         package mutating func appendInterpolation(constant: Int) { statement.parts.append(.constant(constant)) }
-        /// Another statement, with its parameters.
+        /// Inserts another statement with its parameters.
         package mutating func appendInterpolation(_ fragment: PostgresStatement) { statement.parts += fragment.parts }
 
-        /// A parameter that may be used more than once.
+        /// Inserts a parameter that may be used more than once.
         package mutating func appendInterpolation(_ binding: PostgresBinding) {
             statement.parts.append(.parameter(binding))
         }
         package mutating func appendInterpolation(_ value: String?) { bind(.text(value)) }
         package mutating func appendInterpolation(_ value: Int?) { bind(.int(value)) }
         package mutating func appendInterpolation(_ value: Bool?) { bind(.bool(value)) }
-        /// One parameter with an array of texts.
+        /// Binds an array of strings as a single parameter.
         package mutating func appendInterpolation(_ values: [String?]) { bind(.texts(values)) }
-        /// One parameter with an array of integers.
+        /// Binds an array of integers as a single parameter.
         package mutating func appendInterpolation(_ values: [Int?]) { bind(.ints(values)) }
 
         private mutating func bind(_ value: PostgresParameter) { appendInterpolation(PostgresBinding(value)) }

@@ -2,24 +2,24 @@ import CarameloCLibPQ
 import CarameloConnections
 
 extension PostgresConnection {
-    /// The problem of a connection URL, in words that contain nothing secret; `nil` if it is valid.
+    /// Describes what is wrong with a connection URL, without quoting any secret; `nil` if the URL is valid.
     ///
-    /// Every URI of libpq is valid: `postgres://user:password@host:port/database?option=…`, also with several hosts.
-    /// This doesn't connect.
+    /// Every libpq connection URI is valid: `postgres://user:password@host:port/database?option=…`, also with several
+    /// hosts. The check does not connect.
     package static func problem(inURL url: String) -> String? {
         do { _ = try PostgresURL(url) } catch { return error.description }
         return nil
     }
 }
 
-/// A connection URL in a form that all versions of libpq read in the same way.
+/// A validated connection URL, normalized so that all versions of libpq parse it in the same way.
 struct PostgresURL {
     /// The URL for libpq.
     let text: String
-    /// What it sets, by libpq's names. Several hosts and their ports are lists with commas.
+    /// The URL's settings, keyed by libpq's keywords. Several hosts or ports form a comma-separated list.
     private(set) var options: [String: String] = [:]
 
-    /// Whether it names the authorities to trust.
+    /// Whether the URL names a CA file.
     var namesAuthorities: Bool { options["sslrootcert"] != nil }
 
     /// - Throws: ``ServerURL/Invalid`` for a URL that libpq can't read, or would refuse when it connects.
@@ -28,7 +28,7 @@ struct PostgresURL {
         guard let scheme = ["postgres://", "postgresql://"].first(where: url.hasPrefix) else {
             throw ServerURL.Invalid("it must begin with postgres:// or postgresql://")
         }
-        // libpq would end the login at the first @, and show the rest of a password as the host.
+        // Split off the login here. libpq would end it at the first @, and show the rest of the password as the host.
         let (login, rest) = try Login.extract(url.dropFirst(scheme.count), defaultPort: 5432, isPostgres: true)
         let isHost = rest.prefix { $0 != "/" && $0 != "?" }.utf8.allSatisfy(Self.isHostCharacter)
         guard isHost else { throw ServerURL.Invalid("the host contains invalid characters") }
@@ -49,7 +49,7 @@ struct PostgresURL {
             defer { unsafe PQfreemem(message) }
             let problem = Self.withoutQuotation(
                 unsafe message.map { unsafe String(cString: $0) } ?? "it cannot be read")
-            // The options that libpq complains about may be the end of a password.
+            // What libpq took for options may be the end of a password with an unescaped character, so add a hint.
             let end = text.lastIndex(of: "@").map { text[..<$0].drop { $0 != ":" }.dropFirst(3) }
             let advice = end.map(Login.advice(for:)) ?? ""
             throw ServerURL.Invalid(advice.isEmpty ? problem : "\(problem) (\(advice))")
@@ -67,13 +67,14 @@ struct PostgresURL {
         }
     }
 
-    /// The characters of names, addresses and percent-encoded paths of sockets, with ports and commas.
+    /// Whether a byte may occur in a list of host names, IP addresses or percent-encoded socket paths, with their
+    /// ports.
     private static func isHostCharacter(_ byte: UInt8) -> Bool {
         let character = Character(UnicodeScalar(byte))
         return byte < 0x80 && (character.isLetter || character.isNumber || ".-_%:,[]".contains(character))
     }
 
-    /// Percent-encodes white space, which libpq 18 refuses, control characters and `others`.
+    /// Percent-encodes spaces, control characters and the characters in `others`. libpq 18 refuses unescaped spaces.
     private static func escaped(_ text: Substring, _ others: String) -> String {
         let digits = Array("0123456789ABCDEF")
         var bytes: [UInt8] = []
@@ -87,7 +88,7 @@ struct PostgresURL {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// A message of libpq without the quotation at its end, which may be a password.
+    /// Removes the quoted text at the end of a libpq message, because that text may contain a password.
     private static func withoutQuotation(_ message: String) -> String {
         var kept = ""
         for word in firstLine(message).split(separator: " ") {
@@ -98,7 +99,8 @@ struct PostgresURL {
         return text + (text.contains("percent-encoded") ? " (a % is written as %25)" : "")
     }
 
-    /// Finds values that libpq would only refuse when it connects; they would look like an unavailable server.
+    /// Validates the options that libpq checks only when it connects. At that point, an invalid value would look like
+    /// an unavailable server.
     private static func problem(option: String, value: String) -> String? {
         switch option {
         case "port":

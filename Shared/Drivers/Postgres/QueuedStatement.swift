@@ -2,7 +2,7 @@
 package final class QueuedStatement {
     let sql: String
     let parameters: [PostgresParameter]
-    /// Whether the statement is worth preparing.
+    /// Whether to send the statement as a prepared statement, if the connection allows that.
     let isPrepared: Bool
     /// Set when the statement has succeeded.
     var rows: PostgresRows?
@@ -15,8 +15,8 @@ package final class QueuedStatement {
 }
 
 extension PostgresConnection {
-    /// Sends a statement together with the next one, or with the commit, which saves a round trip. The statements run
-    /// in their order. If this statement fails, the call that sends it throws the error.
+    /// Queues a statement to be sent together with the next statement or with the commit, which saves a round trip. The
+    /// statements run in order. If this statement fails, the call that sends it throws the error.
     ///
     /// Call it only in the body of `transaction` or `statements`. In `statements`, the statements of one round trip
     /// share a transaction.

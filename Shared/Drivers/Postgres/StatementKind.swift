@@ -1,10 +1,11 @@
-/// The kind of a statement, for metrics.
+/// Classifies statements by their SQL verb, for a metric's label.
 enum StatementKind {
     private static let verbs: Set<Substring> = [
         "SELECT", "INSERT", "UPDATE", "DELETE", "BEGIN", "COMMIT", "ROLLBACK", "CREATE", "ALTER",
     ]
 
-    /// The first verb outside of parentheses, which skips those of a WITH clause. `OTHER` if none is known.
+    /// Returns the first known verb outside of parentheses, which skips the queries of a WITH clause; `OTHER` if there
+    /// is no such verb.
     static func of(_ sql: String) -> String {
         var depth = 0
         var word: Substring = ""

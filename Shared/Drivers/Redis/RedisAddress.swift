@@ -2,7 +2,7 @@ import CarameloConnections
 
 /// The address of a Redis server, with the login.
 package struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
-    /// Why a URL is invalid. The text contains nothing secret.
+    /// The error for an invalid URL. Its description contains no secrets.
     package typealias Invalid = ServerURL.Invalid
 
     /// A name, an IPv4 address or an IPv6 address (without brackets).
@@ -16,14 +16,14 @@ package struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
     let password: String?
     let files: TLSFiles
 
-    /// Host and port, for people.
+    /// The host and port, for error messages.
     var authority: String { ServerURL.authority(host: host, port: port) }
-    /// Host, port and database; no password.
+    /// The host, port and database, without the login.
     package var description: String { "\(authority)/\(database)" }
 
-    /// Reads `redis[s]://[[user]:password@]host[:port][/database]`. The default port is 6379, the default database 0;
-    /// reserved characters in user and password are percent-encoded. `rediss` is TLS.
-    /// - Parameter files: for TLS.
+    /// Parses `redis[s]://[[user]:password@]host[:port][/database]`. The scheme `rediss` selects TLS. The default port
+    /// is 6379, and the default database is 0. Reserved characters in the user and password must be percent-encoded.
+    /// - Parameter files: the files for TLS connections.
     /// - Throws: ``Invalid`` for any other URL.
     package init(url text: String, files: TLSFiles = TLSFiles()) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["redis", "rediss"])

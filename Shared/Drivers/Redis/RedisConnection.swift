@@ -1,15 +1,14 @@
 import CarameloConnections
 import Metrics
 
-/// A Lua script. The server keeps it, so that only its hash is sent.
+/// A Lua script. The server caches its source, so later calls send only the script's hash.
 package final class RedisScript: Sendable, Hashable {
-    /// The Lua text.
     package let source: String
 
     package init(_ source: String) { self.source = source }
 
-    /// Whether it is the same script. Texts are not compared: they are long, and a script is looked up each time it
-    /// runs.
+    /// Compares by identity. Comparing the sources would be slow, because they are long and a script is looked up each
+    /// time it runs.
     package static func == (left: RedisScript, right: RedisScript) -> Bool { left === right }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
@@ -17,29 +16,30 @@ package final class RedisScript: Sendable, Hashable {
 
 /// One connection to Redis, on its own thread.
 ///
-/// It connects on first use. It reconnects on the next use after the connection was lost, or after the server refused a
-/// command because of its own state: after a failover the address may lead to another server. The timeouts are 5 s to
-/// connect and 10 s for a reply, and a timeout closes the connection. Commands are never retried, and cancelling a task
-/// does not interrupt them.
+/// The connection opens on first use. It reopens on the next use after it was lost, or after an error for which
+/// ``RedisError/isUnavailable`` is true, because the address may lead to another server after a failover. The timeouts
+/// are 5 s to connect and 10 s for a reply, and a timeout closes the connection. Commands are never retried, and
+/// cancelling a task does not interrupt them.
 package actor RedisConnection {
-    /// Its thread, which its main caller may share.
+    /// The connection's thread, which its main caller may share.
     package nonisolated let thread: ConnectionThread
     private let address: RedisAddress
     private let commandSeconds: Int
 
     private var link: RedisLink?
-    /// The server's hash of each script. It depends only on the text, so it stays valid on other connections.
+    /// The server's hash of each script. A hash depends only on the source, so it stays valid after a reconnection.
     private var hashes: [RedisScript: String] = [:]
-    /// By command.
+    /// The duration metric for each command.
     private var timers: [String: Timer] = [:]
 
-    /// When to check the server's role again. That is how read-only connections notice a failover.
+    /// When to check next that the server is still the primary. Without this check, a connection that only reads would
+    /// not notice a failover.
     private var nextRoleCheck = ContinuousClock.now
 
     private static let connectSeconds = 5
     private static let roleCheckInterval = Duration.seconds(5)
 
-    /// Does not connect yet.
+    /// Creates a connection, which opens on first use.
     package init(address: RedisAddress) {
         self.init(address: address, commandSeconds: 10)
     }
@@ -63,13 +63,13 @@ package actor RedisConnection {
     /// Runs one command: its name and arguments.
     /// - Throws: the server's error reply, or the failure of a lost or silent connection.
     package func command(_ arguments: [String]) throws(RedisError) -> RedisReply {
-        // Redis does not answer an empty command.
+        // Redis does not reply to an empty command.
         guard let name = arguments.first else { throw RedisError(reply: "ERR empty command") }
         do throws(RedisError) {
             let link = try usableLink()
             let timer = timer(of: name)
             let start = ContinuousClock.now
-            // Failed commands count, too.
+            // The duration of a failed command is recorded too.
             defer { timer.record(duration: ContinuousClock.now - start) }
             return try run(arguments, on: link)
         } catch {
@@ -84,7 +84,7 @@ package actor RedisConnection {
         return reply
     }
 
-    /// Runs a script; its text is only sent if the server does not know it yet.
+    /// Runs a script by its hash. The source is sent at the first use, and again if the server has lost the script.
     /// - Parameters:
     ///   - script: the script.
     ///   - arguments: `ARGV` of the script.
@@ -137,8 +137,8 @@ package actor RedisConnection {
         return true
     }
 
-    /// HELLO reports the role and needs no permission. A server that doesn't know the command, such as a proxy, counts
-    /// as a primary.
+    /// Throws if the server is a replica. HELLO is used because it reports the role and needs no permission. A server
+    /// that does not know HELLO, such as a proxy, counts as a primary.
     private func refuseReplica(_ link: RedisLink) throws(RedisError) {
         let hello = try link.run(["HELLO", "2"])
         // A server at its `maxclients` sends this error instead of the first reply, and closes the connection.

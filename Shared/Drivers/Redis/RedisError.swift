@@ -24,7 +24,7 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
         self.init(.server(reply), reply)
     }
 
-    /// A failed read or write. EAGAIN means that the socket has timed out.
+    /// Creates the error for a failed read or write. EAGAIN means that the socket has timed out.
     init(errno number: Int32) {
         self = number == EAGAIN ? .noReply : unsafe RedisError(.connectionLost, String(cString: strerror(number)))
     }
@@ -32,7 +32,7 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
     static let noReply = RedisError(.timedOut, "no answer from the server")
     static let closedByServer = RedisError(.connectionLost, "the server closed the connection")
 
-    /// The same error with the server's address, unless it is the server's own reply.
+    /// Prefixes the message with the server's address. An error reply from the server is returned unchanged.
     func at(_ address: RedisAddress) -> RedisError {
         if case .server = code { return self }
         return RedisError(code, "\(address.authority): \(message)")
@@ -54,7 +54,7 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
         return Self.unavailableReplies.contains { cause.hasPrefix($0) }
     }
 
-    /// The error itself. Up to Redis 6.2, errors inside scripts begin with
+    /// Strips the prefix that Redis up to 6.2 adds to an error inside a script:
     /// `ERR Error running script (call to f_…): @user_script:12: @user_script: 12: -`.
     private static func cause(of reply: String) -> Substring {
         guard reply.hasPrefix("ERR Error running script"), let marker = reply.ranges(of: "@user_script").last else {
@@ -74,7 +74,7 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
         "The user executing the script", "ERR The user executing the script", "ERR ACL failure in script",
     ]
 
-    /// Whether the server does not know a script, or no longer.
+    /// Whether the script is missing from the server's script cache.
     var isUnknownScript: Bool {
         guard case .server(let reply) = code else { return false }
         return reply.hasPrefix("NOSCRIPT")

@@ -2,17 +2,19 @@ import CarameloCHiredis
 import CarameloConnections
 import Glibc
 
-/// One open connection, until it fails. hiredis connects and parses the replies. This class sends and receives the
-/// bytes, because hiredis supports TLS only from version 1.0 on.
+/// One open connection to Redis, which is discarded when it fails. hiredis connects and parses the replies. This class
+/// sends and receives the bytes itself, because hiredis supports TLS only from version 1.0 on.
 ///
-/// It is not Sendable, so that it stays with its actor and the actor's thread.
+/// The class is not `Sendable`, which confines it to its actor's thread.
 @safe final class RedisLink {
     private let context: UnsafeMutablePointer<redisContext>
     private let tls: RedisTLS?
-    /// True after a failure: later replies would not match their commands.
+    /// Whether sending or receiving has failed. The link is then unusable, because later replies might not match their
+    /// commands.
     private(set) var isBroken = false
     private var hasReplied = false
-    /// A hint for errors: a server that wants TLS or a client certificate usually just closes the connection.
+    /// A hint for errors before the first reply. A server that requires TLS or a client certificate usually just closes
+    /// the connection.
     private let handshakeHint: String
 
     /// Connects, without logging in.
@@ -38,8 +40,8 @@ import Glibc
 
     deinit { unsafe redisFree(context) }
 
-    /// Whether the server has closed the connection since the last reply. Any unexpected data counts as that:
-    /// unsolicited messages are so rare that reconnecting does no harm.
+    /// Whether the server has closed the connection since the last reply. Any readable data is treated as a close,
+    /// because unsolicited messages are rare, and reconnecting does no harm.
     var isClosed: Bool {
         if isBroken { return true }
         var next: UInt8 = 0
@@ -59,7 +61,7 @@ import Glibc
         }
     }
 
-    /// A command in Redis' protocol: the number of its texts, then each after its length.
+    /// Encodes a command in Redis' protocol (RESP), as an array of bulk strings.
     private static func bytes(of command: [String]) -> [UInt8] {
         var bytes = Array("*\(command.count)\r\n".utf8)
         for text in command {

@@ -1,6 +1,6 @@
 import CarameloCHiredis
 
-/// The server's answer to one command.
+/// The server's reply to one command.
 package enum RedisReply: Sendable, Equatable {
     case null
     case integer(Int)
@@ -15,7 +15,8 @@ package enum RedisReply: Sendable, Equatable {
         if case .text(let text) = self { text } else { nil }
     }
 
-    /// The whole number, also of a text, as Redis stores numbers; `nil` for other replies.
+    /// The value of an integer reply, or of a text that contains an integer, because Redis stores numbers as text;
+    /// `nil` for other replies.
     package var int: Int? {
         switch self {
         case .integer(let value): value
@@ -24,12 +25,12 @@ package enum RedisReply: Sendable, Equatable {
         }
     }
 
-    /// The replies of an array, `nil` for other replies.
+    /// The elements of an array; `nil` for other replies.
     package var elements: [RedisReply]? {
         if case .array(let replies) = self { replies } else { nil }
     }
 
-    /// Copies a reply of hiredis, which limits their nesting.
+    /// Copies a reply from hiredis' memory. The recursion is bounded, because hiredis limits the nesting of replies.
     init(copying reply: UnsafePointer<redisReply>) {
         switch unsafe reply.pointee.type {
         case REDIS_REPLY_INTEGER:

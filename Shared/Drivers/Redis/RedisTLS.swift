@@ -2,19 +2,19 @@ import CarameloCCrypto
 import CarameloConnections
 import Glibc
 
-/// TLS on a connected socket whose reads and writes have a timeout. The server's certificate and name are always
-/// verified.
+/// A TLS session on a connected socket. The socket must have read and write timeouts. The server's certificate and host
+/// name are always verified.
 @safe final class RedisTLS {
     private let session: OpaquePointer
 
     /// Performs the handshake.
-    /// - Throws: why the server is not trusted, or its answer.
+    /// - Throws: ``RedisError`` if the server's certificate is not trusted, or if the handshake fails or times out.
     init(on socket: Int32, to address: RedisAddress) throws(RedisError) {
         let context = try unsafe Self.context(address.files)
         defer { unsafe SSL_CTX_free(context) }
         guard let session = unsafe SSL_new(context) else { throw Self.setupFailure("can't create a TLS session") }
         unsafe self.session = unsafe session
-        // IP addresses are compared with those of the certificate, and may not be sent as the server's name.
+        // An IP address is verified against the certificate like a name, but must not be sent in SNI.
         let isName = !address.host.contains(":") && address.host.contains(where: \.isLetter)
         guard unsafe SSL_set_fd(session, socket) == 1, unsafe SSL_set1_host(session, address.host) == 1,
             unsafe !isName || caramelo_ssl_name_host(session, address.host) == 1
@@ -28,18 +28,18 @@ import Glibc
 
     deinit { unsafe SSL_free(session) }
 
-    /// Reads at least one byte.
+    /// Reads at least one byte, and returns the number of bytes read.
     func read(into buffer: UnsafeMutableRawBufferPointer) throws(RedisError) -> Int {
         try call { unsafe SSL_read(session, buffer.baseAddress, Int32(buffer.count)) }
     }
 
-    /// Writes at least one of the bytes.
+    /// Writes at least one byte, and returns the number of bytes written.
     func write(_ bytes: UnsafeRawBufferPointer) throws(RedisError) -> Int {
         try call { unsafe SSL_write(session, bytes.baseAddress, Int32(clamping: bytes.count)) }
     }
 
-    /// Calls OpenSSL, and again if a signal interrupted it.
-    /// - Returns: its result, more than 0.
+    /// Calls an OpenSSL function, and retries the call if a signal interrupts it.
+    /// - Returns: the function's result, which is positive.
     private func call(_ body: () -> Int32) throws(RedisError) -> Int {
         while true {
             ERR_clear_error()
@@ -49,12 +49,13 @@ import Glibc
             let kind = unsafe SSL_get_error(session, result)
             let isWaiting = [SSL_ERROR_WANT_READ, SSL_ERROR_WANT_WRITE].contains(kind)
             if isWaiting, number == EINTR { continue }
-            // The socket's timeout is over.
+            // The socket is blocking, so WANT_READ or WANT_WRITE means that its timeout has expired.
             throw isWaiting ? .noReply : Self.failure(kind, errno: number)
         }
     }
 
-    /// The files are read for each connection, so that renewed ones are used without a restart.
+    /// Creates an OpenSSL context. The files are read for each connection, so that renewed certificates take effect
+    /// without a restart.
     private static func context(_ files: TLSFiles) throws(RedisError) -> OpaquePointer {
         guard let context = unsafe SSL_CTX_new(TLS_client_method()) else { throw setupFailure("TLS can't be used") }
         do throws(RedisError) {
@@ -68,7 +69,7 @@ import Glibc
                 unsafe SSL_CTX_set_default_verify_paths(context)
             }
             guard let certificate = files.certificate, let key = files.key else { return unsafe context }
-            // Nobody can type a password.
+            // Fail for an encrypted key, instead of prompting for its passphrase.
             unsafe SSL_CTX_set_default_passwd_cb(context) { _, _, _, _ in 0 }
             guard unsafe SSL_CTX_use_certificate_chain_file(context, certificate) == 1,
                 unsafe SSL_CTX_use_PrivateKey_file(context, key, SSL_FILETYPE_PEM) == 1
@@ -85,7 +86,7 @@ import Glibc
 
     private static func setupFailure(_ text: String) -> RedisError { RedisError(.connectionLost, text) }
 
-    /// Why the server's certificate was refused, `nil` if it was not.
+    /// The error for an untrusted server certificate; `nil` if verification has not failed.
     private func certificateError() -> RedisError? {
         let result = unsafe Int32(clamping: SSL_get_verify_result(session))
         switch result {
@@ -106,7 +107,7 @@ import Glibc
         let code = ERR_peek_error()
         let text = unsafe ERR_reason_error_string(code).map { unsafe String(cString: $0) } ?? "TLS failed"
         if text.contains("unexpected eof") { return .closedByServer }
-        // A server that misses or distrusts our certificate sends an alert, often after the handshake.
+        // A server sends an alert, often after the handshake, if the client certificate is missing or untrusted.
         if text.contains("alert") { return RedisError(.connectionLost, "the server refused the connection: \(text)") }
         return RedisError(.connectionLost, "the server does not support TLS, which rediss:// requires (\(text))")
     }

@@ -1,9 +1,9 @@
 import Glibc
 
-/// An OAuth access token in a file. Such tokens last about an hour, and another program replaces them.
+/// Reads an OAuth access token from a file. A token expires after about an hour, and another program renews the file.
 enum AccessToken {
-    /// The token that the file has now.
-    /// - Throws: ``SMTPUnavailable``, whose text has nothing of the file's contents.
+    /// Returns the token that the file currently contains.
+    /// - Throws: ``SMTPUnavailable``. Its description never quotes the file's contents.
     static func read(from path: String) throws(SMTPUnavailable) -> String {
         guard let text = contents(of: path) else {
             throw SMTPUnavailable("the token file \(path) can't be read")
@@ -15,7 +15,8 @@ enum AccessToken {
         return String(words[0])
     }
 
-    /// Nil if the file can't be read, or is far longer than any token. Foundation would leak a buffer for an empty file.
+    /// Returns the file's text without a byte order mark; `nil` if the file cannot be read or is far longer than any
+    /// token. Foundation is not used, because it leaks a buffer for an empty file.
     private static func contents(of path: String) -> Substring? {
         let file = unsafe open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return nil }

@@ -1,30 +1,30 @@
-/// One event for a calendar (RFC 5545), as its organizer publishes or cancels it (RFC 5546, sections 3.2.1 and 3.2.5).
+/// An iCalendar event (RFC 5545) that its organizer publishes or cancels (RFC 5546, sections 3.2.1 and 3.2.5).
 ///
-/// It is no invitation, so calendars ask for no reply.
+/// The event is not an invitation, so calendars do not ask for a reply.
 package struct CalendarEntry: Sendable, Equatable {
-    /// The same in all versions of the event.
+    /// The event's UID, which must be the same in all versions of the event.
     package let id: String
-    /// A calendar keeps the version with the highest number.
+    /// The version number. A calendar keeps the version with the highest number.
     package let sequence: Int
-    /// When this version was made, in seconds since 1970-01-01T00:00:00Z.
+    /// When this version was created, in seconds since 1970-01-01T00:00:00Z.
     package let date: Int
-    /// The same in all versions of the event.
+    /// The organizer must be the same in all versions of the event.
     package let organizer: MailAddress
     /// When the event begins, in seconds since 1970-01-01T00:00:00Z. Only a cancellation may lack it.
     package var start: Int?
-    /// When the event ends, in the same unit. It is omitted unless it is after the start.
+    /// When the event ends, in the same unit. The end is omitted unless it is after the start.
     package var end: Int?
     package var location: String?
-    /// Its title.
+    /// The event's title.
     package var summary = ""
-    /// The lines of its description.
+    /// The lines of the event's description.
     package var details: [String] = []
-    /// Whether this version takes it out of the calendar.
+    /// Whether this version removes the event from the calendar.
     package var isCancelled = false
-    /// The name of its attachment, without the extension.
+    /// The file name of the attachment, without the extension.
     package var name = "event"
 
-    /// The most bytes of a line, without its end (RFC 5545, section 3.1).
+    /// The maximum length of a line in bytes, without the line ending (RFC 5545, section 3.1).
     private static let maxLineLength = 75
 
     package init(id: String, sequence: Int, date: Int, organizer: MailAddress) {
@@ -68,7 +68,7 @@ package struct CalendarEntry: Sendable, Equatable {
 
     private static func time(_ seconds: Int) -> String { HeaderText.date(seconds, format: "%04Y%m%dT%H%M%SZ") }
 
-    /// A value of the type TEXT, on one line (section 3.3.11).
+    /// Escapes a value of the type TEXT, and puts it on one line (RFC 5545, section 3.3.11).
     private static func escaped(_ text: String) -> String {
         var escaped = String.UnicodeScalarView()
         for scalar in text.onOneLine.unicodeScalars {
@@ -78,7 +78,7 @@ package struct CalendarEntry: Sendable, Equatable {
         return String(escaped)
     }
 
-    /// An address for a `mailto` URI (RFC 6068).
+    /// Percent-encodes an address for a `mailto` URI (RFC 6068).
     private static func inURI(_ address: MailAddress) -> String {
         let parts = address.description.utf8.map { byte in
             let character = Character(UnicodeScalar(byte))
@@ -88,7 +88,7 @@ package struct CalendarEntry: Sendable, Equatable {
         return parts.joined()
     }
 
-    /// A line with its end, continued on further lines if it is long. No character's bytes are split.
+    /// Folds a long line between two code points, and appends the line ending.
     private static func folded(_ line: String) -> String {
         var folded = String.UnicodeScalarView()
         var column = 0

@@ -1,15 +1,16 @@
-/// Whom the failure of a mail probably affects, according to the codes of the server's reply.
+/// Which recipients a mail's failure probably affects, according to the codes in the server's reply.
 package enum FailureScope: Sendable, CaseIterable {
     /// Only this recipient, such as an unknown address or a full mailbox.
     case mailbox
-    /// The codes don't tell.
+    /// The codes do not identify a scope.
     case unknown
     /// All recipients.
     case server
 
-    /// The scope of ``SMTPResult/putOff(_:)``.
+    /// Infers the scope from the reply with which the server has deferred a mail.
     package init(deferral reply: String) {
-        // RFC 3463: addressing and mailbox; mail system and policy. Without such a code, RFC 5321's local error.
+        // The subjects of RFC 3463 are 1 (addressing), 2 (mailbox), 3 (mail system) and 7 (policy). The reply code 451
+        // is a local error of the server (RFC 5321).
         switch RefusalCause.status(reply)?.subject {
         case 1, 2: self = .mailbox
         case 3, 7: self = .server

@@ -2,21 +2,22 @@
 package struct Mail: Sendable {
     package let from: Mailbox
     package let to: Mailbox
-    /// On one line.
+    /// Line breaks in the subject are sent as spaces.
     package let subject: String
-    /// Lines end with `\n`.
+    /// The plain-text version. Its lines end with `\n`.
     package let text: String
-    /// A whole HTML document.
+    /// The HTML version, as a complete document.
     package let html: String
-    /// The language of both, such as `es`.
+    /// The language of both versions, such as `es`.
     package let language: String
-    /// Becomes the `Message-ID`: the same for the same mail, and different for every other.
+    /// The source of the `Message-ID`. It must be unique to this mail, and stay the same when the mail is sent again.
     package let id: String
     /// Seconds since 1970-01-01T00:00:00Z.
     package let date: Int
     /// Where replies go, if not to the sender.
     package var replyTo: Mailbox?
-    /// Attached for the recipient's calendar. Each entry is a file, because mail clients read only the first event.
+    /// Events for the recipient's calendar. Each entry is a separate attachment, because mail clients read only the
+    /// first event of a file.
     package var calendarEntries: [CalendarEntry] = []
 
     package init(
@@ -32,12 +33,13 @@ package struct Mail: Sendable {
         self.date = date
     }
 
-    /// Impossible in quoted-printable text, where a = is followed by a number or ends the line.
+    /// The MIME boundary. It cannot occur in quoted-printable text, where `=` precedes two hexadecimal digits or ends
+    /// the line.
     private static let boundary = "=_caramelo"
-    /// Neither boundary may begin with the other.
+    /// The boundary between the body and the attachments. Neither boundary may be a prefix of the other.
     private static let outerBoundary = "=_mixed"
 
-    /// The bytes to send, always the same for the same mail.
+    /// The encoded mail. The same mail always produces the same bytes.
     package var bytes: [UInt8] {
         var bytes: [UInt8] = []
         func line(_ text: String) { bytes += Array((text + "\r\n").utf8) }
@@ -75,7 +77,7 @@ package struct Mail: Sendable {
         return bytes
     }
 
-    /// `<id@domain of the sender>`.
+    /// The `Message-ID` header's value, `<id@domain>`, with the sender's domain.
     ///
     /// Letters, digits, `_`, `-` and single inner dots are kept. Everything else is percent-encoded, including dots
     /// that RFC 5322 does not allow, so that different ids stay different.

@@ -6,10 +6,10 @@ package struct MailAddress: Sendable, Hashable, CustomStringConvertible {
     package let description: String
     /// The part after the `@`.
     package let domain: String
-    /// Whether a server must have SMTPUTF8 for it (RFC 6531).
+    /// Whether the address has non-ASCII characters, which require a server with SMTPUTF8 (RFC 6531).
     package let isBeyondASCII: Bool
 
-    /// Nil for any other text.
+    /// Returns `nil` if the address is malformed or would need quoting.
     package init?(_ text: String) {
         guard AddressSyntax.isUsable(text) else { return nil }
         description = text
@@ -18,9 +18,9 @@ package struct MailAddress: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-/// A sender or recipient: an address, and a name for people.
+/// A sender or recipient: an address and a display name.
 package struct Mailbox: Sendable, Equatable {
-    /// Shown by mail programs; may be empty.
+    /// The display name, which may be empty.
     package let name: String
     package let address: MailAddress
 
@@ -30,7 +30,7 @@ package struct Mailbox: Sendable, Equatable {
         self.address = address
     }
 
-    /// Reads `address`, `Name <address>` or `"Name" <address>`; nil for anything else.
+    /// Parses `address`, `Name <address>` or `"Name" <address>`. Returns `nil` for any other form.
     package init?(_ text: String) {
         guard text.hasSuffix(">"), let open = text.lastIndex(of: "<") else {
             guard let address = MailAddress(text) else { return nil }
@@ -49,8 +49,8 @@ package struct Mailbox: Sendable, Equatable {
 }
 
 extension String {
-    /// The text on one line: trimmed, with inner white space as single blanks, and without control, invisible or
-    /// bidirectional characters.
+    /// The text as a single, trimmed line. Each run of white space or control characters becomes one space, and
+    /// invisible and bidirectional formatting characters are removed.
     package var onOneLine: String {
         var line = String.UnicodeScalarView()
         var isGap = false

@@ -1,24 +1,24 @@
 import Glibc
 
-/// Text for the headers of a mail, which allow only ASCII and short lines.
+/// Encodes text for mail headers, which allow only ASCII and short lines.
 enum HeaderText {
-    /// The maximum number of characters of a line with encoded words in it (RFC 2047, section 2).
+    /// The maximum length of a line that contains encoded words (RFC 2047, section 2).
     private static let maxLineLength = 76
-    /// The beginning and the end of an encoded word.
+    /// The delimiters of an encoded word.
     private static let opening = "=?UTF-8?Q?"
     private static let closing = "?="
     /// The maximum length between the delimiters. An encoded word may have 75 characters in all.
     private static let maxWordLength = 75 - opening.count - closing.count
 
-    /// A subject: unchanged if it is plain and short, else as encoded words on as many lines as they need.
-    /// - Parameter column: the number of characters before it on its line.
+    /// Encodes a subject. Short ASCII text stays unchanged, and other text becomes one or more lines of encoded words.
+    /// - Parameter column: the number of characters that precede the text on its line.
     static func unstructured(_ text: String, column: Int) -> String {
         let text = text.onOneLine
         let isPlain = text.utf8.allSatisfy { 0x20...0x7E ~= $0 } && !text.contains("=?")
         return isPlain && column + text.utf8.count <= maxLineLength ? text : encodedWords(text, column: column)
     }
 
-    /// A mailbox, its name plain or as encoded words; never quoted, so that nothing needs escaping.
+    /// Formats a mailbox. The name is plain text or encoded words. It is never quoted, so nothing needs escaping.
     static func mailbox(_ mailbox: Mailbox, column: Int) -> String {
         let name = mailbox.name
         let address = mailbox.address
@@ -34,7 +34,7 @@ enum HeaderText {
         }
     }
 
-    /// RFC 2047's encoded words, each on a line of its own. No character is split between two.
+    /// Converts text into encoded words (RFC 2047), one per line. No code point is split between two words.
     private static func encodedWords(_ text: String, column: Int) -> String {
         var lines = ""
         var word = ""
@@ -51,7 +51,7 @@ enum HeaderText {
         return lines + opening + word + closing
     }
 
-    /// The encoding "Q" with the characters that are allowed in names (RFC 2047, section 5).
+    /// Applies the "Q" encoding, and keeps only characters that are allowed in display names (RFC 2047, section 5).
     private static func encoded(_ scalar: Unicode.Scalar) -> String {
         switch scalar {
         case "A"..."Z", "a"..."z", "0"..."9", "-": String(scalar)
@@ -64,25 +64,24 @@ enum HeaderText {
     /// - Parameter seconds: since 1970-01-01T00:00:00Z, within the years 0000 to 9999.
     static func date(_ seconds: Int) -> String { date(seconds, format: "%a, %d %b %04Y %H:%M:%S +0000") }
 
-    /// A time in UTC, in a format of `strftime`.
+    /// Formats a time in UTC with `strftime`.
     static func date(_ seconds: Int, format: String) -> String {
         var time = time_t(seconds)
         var parts = unsafe tm()
         unsafe gmtime_r(&time, &parts)
         var text = [CChar](repeating: 0, count: 40)
-        // In English, since the process never sets another locale.
+        // The names of days and months are English, because the process never sets a locale.
         let length = unsafe strftime(&text, text.count, format, &parts)
         return String(decoding: text.prefix(length).map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 }
 
-/// The quoted-printable encoding of RFC 2045. libcurl's MIME support is not used: it picks a new boundary each time,
-/// and the same mail must be the same bytes.
+/// The quoted-printable encoding of RFC 2045. libcurl's MIME support is not used, because it picks a new boundary each
+/// time, and the same mail must always produce the same bytes.
 enum QuotedPrintable {
-    /// The maximum number of characters of a line.
     private static let maxLineLength = 76
 
-    /// The text with all line ends (LF or CRLF) as CRLF, and one at the end.
+    /// Encodes a text. Every line of the result, including the last, ends with CRLF. The input may use LF or CRLF.
     static func encode(_ text: String) -> [UInt8] {
         var encoded: [UInt8] = []
         var lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -99,7 +98,7 @@ enum QuotedPrintable {
         for index in line.indices {
             let isLast = line.index(after: index) == line.endIndex
             let piece = piece(line[index], isFirst: column == 0, isLast: isLast)
-            // The last column is for the = at the end of a line that is continued.
+            // The last column is reserved for the `=` of a soft line break.
             if column + piece.count > (isLast ? maxLineLength : maxLineLength - 1) {
                 encoded += Array("=\r\n".utf8)
                 column = 0
@@ -109,8 +108,8 @@ enum QuotedPrintable {
         }
     }
 
-    /// Encodes one byte. A blank at the end of a line may get lost, and a dot at its beginning has a meaning in SMTP,
-    /// so both are escaped.
+    /// Encodes one byte. A trailing space may be lost in transit, and a leading dot has a special meaning in SMTP, so
+    /// both are escaped.
     private static func piece(_ byte: UInt8, isFirst: Bool, isLast: Bool) -> [UInt8] {
         let isPlain =
             switch byte {
@@ -122,7 +121,7 @@ enum QuotedPrintable {
         return isPlain ? [byte] : Array(("=" + hexadecimal(byte)).utf8)
     }
 
-    /// Two digits, in capitals.
+    /// Formats a byte as two uppercase hexadecimal digits.
     static func hexadecimal(_ byte: UInt8) -> String {
         let text = String(byte, radix: 16, uppercase: true)
         return byte < 16 ? "0" + text : text

@@ -1,20 +1,20 @@
-/// What a permanent refusal (5xx) is about.
+/// Classifies a permanent refusal (5xx) by its cause.
 ///
-/// That is not always the last command. Servers such as Postfix wait for the recipient's address before they refuse the
-/// client, its name or the sender. Some send a permanent code for a temporary problem.
+/// The cause is not always the last command. Servers such as Postfix wait for the recipient's address before they
+/// refuse the client, the client's name or the sender. Some servers send a permanent code for a temporary problem.
 enum RefusalCause {
-    /// This recipient.
+    /// The server refuses this recipient.
     case recipient
-    /// This mail.
+    /// The server refuses the content of this mail.
     case content
-    /// The client, the sender, the server, or a limit: the same mail may be taken some days later.
+    /// The cause is the client, the sender, the server or a limit, so the same mail may be accepted some days later.
     case transient
 
     /// Subject and detail of an enhanced status code (RFC 3463, and IANA's registry of them).
     typealias Status = (subject: Int, detail: Int)
 
-    /// Texts that refuse the client, its name, the sender or our account. They come from Postfix (`reply_class` in its
-    /// smtpd_check.c), Exim, Amazon SES, Exchange, Gmail, SendGrid, Mailgun and others.
+    /// Phrases that refuse the client, the client's name, the sender or our account. They come from Postfix
+    /// (`reply_class` in its smtpd_check.c), Exim, Amazon SES, Exchange, Gmail, SendGrid, Mailgun and others.
     private static let clientRefusalPhrases = [
         "client host rejected", "helo command rejected", "sender address rejected", "relay access denied",
         "sender verify failed", "not verified", "sender identity", "sandbox", "daily limit", "sending limit",
@@ -27,14 +27,14 @@ enum RefusalCause {
         "blacklist", "blocklist", "blocked using", "block list", "poor reputation", "maximum credits",
         "not activated", "outbound spam",
     ]
-    /// The same for words that are so short that names contain them.
+    /// The names of sender authentication checks. They must match whole words, because they also occur inside names.
     private static let senderCheckWords: Set<Substring> = ["spf", "dkim", "dmarc"]
 
-    /// A precise status code decides. The reply's words count only where its code is vague or missing.
+    /// Classifies a reply by its enhanced status code. The reply's text is used only if that code is vague or missing.
     /// - Parameters:
     ///   - code: the reply's code.
     ///   - text: the reply.
-    ///   - atRecipient: whether it is the reply to RCPT, and not to the mail.
+    ///   - atRecipient: `true` for a reply to RCPT, and `false` for a reply to DATA or to the content.
     init(code: Int, text: String, atRecipient: Bool) {
         let fallback = atRecipient ? Self.recipient : .content
         let status = Self.status(text)
@@ -56,12 +56,12 @@ enum RefusalCause {
         case (1, 1...3), (1, 6), (1, 10), (2, 1), (6, 7), (7, 13): .recipient
         // The sender's address; Exchange's daily limit; a full mailbox.
         case (1, 7), (1, 8), (1, 90), (2, 2): .transient
-        // Too large.
+        // The mail is too large.
         case (2, 3), (3, 4): .content
         // The sender fails SPF, DKIM or the like (RFC 7372, RFC 7505). Exchange's higher numbers are about the
         // sender's rights and reputation.
         case (7, 20...): .transient
-        // A policy that refuses before it has seen the mail, as when we may not relay.
+        // A policy applies before the server has seen the content, for example a ban on relaying.
         case (7, _) where fallback == .recipient: .transient
         default: nil
         }
@@ -75,16 +75,16 @@ enum RefusalCause {
 
     private static func cause(vague status: Status, _ fallback: Self) -> Self {
         switch status {
-        // The server itself; networks and limits; the protocol, to which the client's name belongs.
+        // Problems of the mail system, the network, a limit or the protocol. A refused client name is a protocol error.
         case (3, _), (4, 1...3), (4, 5), (4, 7), (5, _): .transient
-        // An address, no route, or a loop.
+        // A bad address, a missing route, or a routing loop.
         case (1, _), (4, _): .recipient
         case (6, _): .content
         default: fallback
         }
     }
 
-    /// By the code alone (RFC 5321, section 4.2.3; RFC 7504).
+    /// Classifies a reply that has no enhanced status code (RFC 5321, section 4.2.3; RFC 7504).
     private static func cause(code: Int, _ words: String, _ fallback: Self) -> Self {
         switch code {
         // A full mailbox.
@@ -96,12 +96,12 @@ enum RefusalCause {
         }
     }
 
-    /// A reply in lower case and without quoted addresses, which may contain any word.
+    /// Returns a reply in lower case and without e-mail addresses, which could match any phrase by accident.
     static func words(_ text: String) -> String {
         text.lowercased().split(separator: " ").filter { !$0.contains("@") }.joined(separator: " ")
     }
 
-    /// That of `550 5.1.1 …`.
+    /// Parses the enhanced status code of a reply such as `550 5.1.1 …`; `nil` if the reply has none.
     static func status(_ text: String) -> Status? {
         let parts = text.dropFirst(4).prefix { $0 != " " }.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 3, parts[0] == text.prefix(1), let subject = Int(parts[1]), let detail = Int(parts[2])

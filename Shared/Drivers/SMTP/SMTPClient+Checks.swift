@@ -1,15 +1,17 @@
-/// Whether this client can reach its server.
+/// Health checks, which determine whether the mail server is available. A check sends commands, but no mail.
 extension SMTPClient {
-    /// What the latest mails and checks have shown.
+    /// The server's state, according to the most recent mails and checks.
     struct Availability {
-        /// Why the server is unavailable; `nil` if it is not.
+        /// Why the server is unavailable; `nil` if no failure is known.
         var failure: SMTPUnavailable?
+        /// Whether any mail or check has reached the server yet.
         var wasReached = false
-        /// The sender of a mail that has failed. A server may greet us and still refuse all mails, so checks begin a
-        /// mail from this address until that succeeds.
+        /// The sender of the last mail that found the server unavailable. A server may accept connections and still
+        /// refuse every mail, so checks also send MAIL and RCPT with this address until the next success.
         var refusedSender: MailAddress?
-        /// How many checks have had a clear result.
+        /// The number of checks that have ended with a definite result. `check()` waits for this number to change.
         var conclusiveChecks = 0
+        /// When the most recent check began.
         var lastCheck: ContinuousClock.Instant?
 
         mutating func recordSuccess() {
@@ -19,21 +21,24 @@ extension SMTPClient {
         }
     }
 
-    /// Tells whether mails can be sent. It asks the server only at first and after a failure, so it can be called often.
-    /// - Throws: ``SMTPUnavailable`` if they can't, or if the server is about to count as silent.
+    /// Verifies that mails can be sent. The call is cheap, because it contacts the server only before the first success
+    /// and after a failure.
+    /// - Throws: ``SMTPUnavailable`` if the server is unavailable, or if its silence timeout is about to expire.
     package func probe() async throws(SMTPUnavailable) {
         if let failure = availability.failure {
             checkIfDue()
             throw failure
         }
         guard availability.wasReached else { return try await check() }
-        // The caller needs some seconds to act. A mail is still given up here before another replica gets it.
+        // Report a silent server one check interval early, because the caller needs some seconds to hand its mails over
+        // to other replicas. This client still abandons each mail before another replica receives it.
         let limit = timeouts.silence.timeout() - timeouts.checkInterval
         if pool.hasMails, timeouts.silence.quietTime() > limit { throw .silent }
     }
 
-    /// Asks the server: connects and logs in, unless a connection is idle. Several calls at a time share one attempt.
-    /// - Throws: ``SMTPUnavailable`` when that fails.
+    /// Checks the server and waits for the result. The check uses an idle connection, or else connects and logs in.
+    /// Concurrent calls share one check.
+    /// - Throws: ``SMTPUnavailable`` if the check fails.
     package func check() async throws(SMTPUnavailable) {
         let checksBefore = availability.conclusiveChecks
         if pool.checkingCount == 0 { startCheck() }
@@ -44,16 +49,16 @@ extension SMTPClient {
         if let failure = availability.failure { throw failure }
     }
 
-    /// Starts a check, unless one has just begun.
+    /// Starts a check, unless the previous check began less than a check interval ago.
     ///
-    /// The first one may take as long as a slow server needs. Its connection may be dead, though, so short ones follow
-    /// each other beside it.
+    /// The first check has the full timeouts, so that a slow server can pass it. Because that check may hang on a dead
+    /// connection, checks with a short timeout run alongside it, one at a time.
     func checkIfDue() {
         if let last = availability.lastCheck, .now - last < timeouts.checkInterval { return }
         if pool.checkingCount == 0 { startCheck() } else if !isShortCheckRunning { startCheck(isShort: true) }
     }
 
-    /// Checks an idle connection or a new one, which then belongs to the pool.
+    /// Checks an idle or new connection in the background. If the check passes, the connection joins the pool.
     func startCheck(isShort: Bool = false) {
         if !pool.hasMails, pool.checkingCount == 0 { timeouts.silence.restart() }
         let connection = pool.beginCheck() ?? SMTPConnection(server: server, timeouts: timeouts)
@@ -63,7 +68,7 @@ extension SMTPClient {
         Task {
             let failure = await connection.checkFailure(from: sender, within: isShort ? timeouts.shortCheck : nil)
             if isShort { isShortCheckRunning = false }
-            // First the state, then the pool: that hands the connection to a mail.
+            // Update the availability first, because the pool immediately gives the connection to a waiting mail.
             if failure == nil {
                 availability.recordSuccess()
                 availability.conclusiveChecks += 1
@@ -73,7 +78,7 @@ extension SMTPClient {
         }
     }
 
-    /// Decides what a failed check means.
+    /// Marks the server as unavailable after a failed check, unless other connections may still work.
     private func handleFailedCheck(_ failure: SMTPUnavailable) {
         let isLastCheck = pool.checkingCount == 0
         let isAlreadyUnavailable = availability.failure != nil
@@ -81,15 +86,16 @@ extension SMTPClient {
             markUnavailable(failure)
             availability.conclusiveChecks += 1
         } else {
-            // The server may only limit the number of connections. The other mails and checks will tell.
+            // The server may merely limit the number of connections. The mails and checks in progress will show whether
+            // it is available.
             pool.stopGrowing()
             if pool.sendingCount > 0 { availability.conclusiveChecks += 1 }
         }
     }
 
-    /// Notes that the server is unavailable.
+    /// Records that the server is unavailable, fails the waiting mails, and closes the idle connections.
     func markUnavailable(_ failure: SMTPUnavailable) {
-        // The waiting mails have not been sent, whatever has become of the one that failed.
+        // Copy only the description. The failed mail may have reached the server, but the waiting mails have not.
         let waitingMailFailure = SMTPUnavailable(failure.description)
         availability.failure = waitingMailFailure
         pool.reset(because: waitingMailFailure)

@@ -1,12 +1,12 @@
 import CarameloConnections
 
-/// An SMTP client with a connection pool. It opens a further connection for each mail that has to wait. Waiting
-/// mails get their connections by priority, and more slowly while the server throttles: see ``SMTPPace``.
+/// An SMTP client with a connection pool, which grows by one connection for each mail that has to wait. Waiting mails
+/// get connections in order of priority, and at a reduced rate while the server throttles; see ``SMTPPace``.
 ///
-/// Each step may take as long as RFC 5321 allows, and a mail 20 minutes at most, as long as the server shows that it is
-/// there: see ``SMTPSilenceDetector``.
+/// Each SMTP step has the timeout of RFC 5321, and a whole mail may take 20 minutes. The client gives up sooner if the
+/// server stops responding on all connections; see ``SMTPSilenceDetector``.
 package actor SMTPClient {
-    /// The most mails that are sent at a time.
+    /// The maximum number of mails that are sent concurrently.
     package nonisolated let connections: Int
     let server: SMTPServer
     let timeouts: SMTPTimeouts
@@ -14,15 +14,14 @@ package actor SMTPClient {
     var availability = Availability()
     var throttledRecipients = ThrottledRecipients()
     var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
-    /// Whether a short check is in progress.
     var isShortCheckRunning = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
 
     private static let tick = Duration.milliseconds(250)
 
-    /// Does not connect yet.
-    /// - Parameter connections: the most mails that are sent at a time.
+    /// Creates a client, which connects on first use.
+    /// - Parameter connections: the maximum number of mails that are sent concurrently.
     package init(server: SMTPServer, connections: Int) {
         self.init(server: server, connections: connections, timeouts: SMTPTimeouts())
     }
@@ -37,10 +36,11 @@ package actor SMTPClient {
     /// Sends a mail.
     /// - Parameters:
     ///   - mail: the mail.
-    ///   - priority: its place among the mails that wait for a connection.
+    ///   - priority: the mail's priority while it waits for a connection.
     ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
-    ///   - allowedWait: how long a mail to a throttled recipient may wait for its turn before it is withheld.
-    /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
+    ///   - allowedWait: how long a mail to a throttled recipient may be delayed. If it needs a longer delay, the result
+    ///     is ``SMTPResult/withheld``.
+    /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
     package func send(
         _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
@@ -57,7 +57,7 @@ package actor SMTPClient {
                 return result
             } catch {
                 pool.endSending(connection, isUsable: false)
-                // The silence is known already, and may be over by now.
+                // The silence has already been recorded, and the server may have recovered since.
                 if error.isAbandoned { throw error }
                 // A quick refusal may mean that the server limits the number of connections.
                 if pool.count > 0, !error.mayHaveArrived, .now < deadline {
@@ -89,9 +89,9 @@ package actor SMTPClient {
     private func dismissWaitingMails() { pool.dismiss(with: .success(nil)) }
 
     /// Waits for a connection.
-    /// - Returns: nil if none became free.
+    /// - Returns: `nil` if no connection became free in time, or if the service is shutting down.
     private func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
-        // Don't start a mail during shutdown: if it were interrupted, it could be sent twice.
+        // Do not start a mail during shutdown, because an interrupted mail may be sent twice.
         if timeouts.isShuttingDown { return nil }
         if timeouts.silence.isSilent {
             checkIfDue()
@@ -108,10 +108,12 @@ package actor SMTPClient {
         return try await withCheckedContinuation { pool.enqueue($0, priority: priority, since: since) }.get()
     }
 
+    /// Opens further connections for the mails that have waited longer than the growth delay.
     private func grow() {
         for _ in 0..<pool.connectionsNeeded(after: timeouts.growthDelay) { startCheck() }
     }
 
+    /// Starts a timer that dispatches the waiting mails when the pace allows the next mail.
     private func scheduleEndOfPause() {
         guard let end = pool.pauseEnd, !isEndOfPauseScheduled else { return }
         isEndOfPauseScheduled = true
@@ -124,13 +126,13 @@ package actor SMTPClient {
         grow()
     }
 
-    /// Watches the server while there are mails.
+    /// Runs while mails are waiting or being sent. It ends overdue waits, grows the pool, and detects a silent server.
     private func supervise() async {
         defer { isSupervised = false }
         while true {
             let before = ContinuousClock.now
             try? await Task.sleep(for: Self.tick)
-            // A process that was frozen has not listened, and must not blame the server.
+            // A late tick means that this process was frozen. That time must not count as silence of the server.
             if .now - before > Self.tick * 4 { timeouts.silence.restart() }
             pool.dismiss(after: pool.pace.isActive() ? timeouts.pacedWait : timeouts.queueWait, with: .success(nil))
             pool.dismissOvertaken(after: timeouts.overtakenWait)

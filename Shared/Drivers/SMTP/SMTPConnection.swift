@@ -1,16 +1,15 @@
 import CarameloConnections
 
-/// A connection to a mail server, on a thread of its own, for one mail after another.
+/// A connection to a mail server, which sends one mail at a time on its own thread.
 ///
-/// It connects on first use, stays open between mails, and connects again on the next use after it was lost. Cancelling
-/// the task that waits for a mail does not interrupt it; ``SMTPTimeouts`` does.
+/// The connection opens on first use, stays open between mails, and reopens on the next use after it was lost.
+/// Cancelling the calling task does not interrupt a mail; only ``SMTPTimeouts`` can do that.
 actor SMTPConnection {
     private let thread: ConnectionThread
     private let server: SMTPServer
     private let timeouts: SMTPTimeouts
     private var link: SMTPLink?
 
-    /// Does not connect yet.
     init(server: SMTPServer, timeouts: SMTPTimeouts) {
         thread = ConnectionThread(name: "smtp")
         self.server = server
@@ -22,14 +21,14 @@ actor SMTPConnection {
     /// The connection's thread.
     nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
 
-    /// Connects and logs in, unless that is done.
-    /// - Parameter sender: if given, the server must also let a mail from this address begin.
-    /// - Throws: ``SMTPUnavailable`` when that fails.
+    /// Verifies that the server responds, after connecting and logging in if necessary.
+    /// - Parameter sender: if given, the server must also accept this address in MAIL FROM.
+    /// - Throws: ``SMTPUnavailable`` if the check fails.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
         try retryingIfClosed { link throws(SMTPUnavailable) in try link.check(from: sender, within: limit) }
     }
 
-    /// Why a check fails; `nil` if it passes.
+    /// Runs a check and returns its error; `nil` if the check passes.
     func checkFailure(from sender: MailAddress? = nil, within limit: Duration?) -> SMTPUnavailable? {
         do throws(SMTPUnavailable) {
             try check(from: sender, within: limit)
@@ -50,8 +49,9 @@ actor SMTPConnection {
         }
     }
 
-    /// Sends a mail. If it gets no answer because the server has gone, that is no failure of the mail.
-    /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
+    /// Sends a mail, and checks the server if the mail gets no reply. If that check fails too, the failure is
+    /// attributed to the server instead of the mail.
+    /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
     func sendAndCheckServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
         let result = try send(mail)
         guard case .unanswered = result else { return result }
@@ -60,13 +60,13 @@ actor SMTPConnection {
         throw failure
     }
 
-    /// Closes the connection on its own thread, because QUIT waits for an answer.
+    /// Closes the connection asynchronously on its own thread, because QUIT waits for a reply.
     nonisolated func closeLater() { Task { await self.close() } }
 
     private func close() { link = nil }
 
     /// Sends a mail.
-    /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
+    /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
     func send(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
         if timeouts.isPastShutdownDeadline { return .interrupted }
         let recipient = mail.to.address
@@ -85,8 +85,8 @@ actor SMTPConnection {
         return link?.hasUTF8 ?? false
     }
 
-    /// Runs an action, and retries it if the server had closed the connection since its last use. Servers do that when
-    /// a connection is idle or has carried their maximum of mails.
+    /// Runs an action, and retries it once if the server has closed the connection since its last use. Servers close
+    /// connections that are idle or have carried the maximum number of mails.
     private func retryingIfClosed<Result>(_ action: (SMTPLink) throws(SMTPUnavailable) -> Result)
         throws(SMTPUnavailable) -> Result
     {
@@ -95,7 +95,7 @@ actor SMTPConnection {
             return try action(link)
         } catch {
             let wasStale = error.isClosed && link.wasReused
-            // A new one also reads the authorities' file again.
+            // Discard the link after any failure. A new link also reloads the CA file.
             self.link = nil
             guard wasStale else { throw error }
             return try action(try openLink())

@@ -1,24 +1,22 @@
 import CarameloCCurl
 
-/// libcurl's handle for one server. It keeps the connection between two mails, and opens another when that is lost.
+/// Wraps a libcurl handle for one mail server. libcurl keeps the connection open between mails, and reconnects if the
+/// connection is lost.
 ///
-/// Not Sendable, so that it stays with its actor and the actor's thread.
+/// The class is not `Sendable`, which confines it to its actor's thread.
 @safe final class SMTPLink {
     private let handle: UnsafeMutableRawPointer
     private let errorBuffer: UnsafeMutablePointer<CChar>
     private let transfer: SMTPTransfer
     private let timeouts: SMTPTimeouts
     private let tokenFile: String?
-    /// Whether the connect timeout has been replaced by the longer one for the login.
+    /// Whether the short connect timeout has been replaced by the longer timeout for the login.
     private var hasConnected = false
 
-    /// libcurl must be set up once in a process.
+    /// libcurl must be initialized once per process.
     private static let isSetUp = curl_global_init(Int(CURL_GLOBAL_DEFAULT)) == CURLE_OK
 
-    /// Does not connect yet.
-    /// - Parameters:
-    ///   - server: the server.
-    ///   - timeouts: the timeouts of each step.
+    /// Configures the handle. The first transfer opens the connection.
     init(server: SMTPServer, timeouts: SMTPTimeouts) throws(SMTPUnavailable) {
         self.timeouts = timeouts
         tokenFile = server.tokenFile
@@ -32,13 +30,13 @@ import CarameloCCurl
         unsafe errorBuffer.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
         try installCallbacks()
         try set(CURLOPT_URL, server.url)
-        // The environment's proxy is meant for the web.
+        // Ignore the proxy in the environment, which is meant for HTTP.
         try set(CURLOPT_PROXY, "")
         try set(CURLOPT_NOSIGNAL, 1)
         try set(CURLOPT_TCP_KEEPALIVE, 1)
         // libcurl opens a new connection for a new token, and would keep the previous connection open.
         try set(CURLOPT_MAXCONNECTS, 1)
-        // libcurl has one timeout for all replies. It only needs to be longer than ours.
+        // libcurl has a single timeout for all replies. Set it above all of ours, which `SMTPTransfer` enforces.
         try set(CURLOPT_SERVER_RESPONSE_TIMEOUT, 3_600)
         try configureTLS(server)
         if let user = server.user { try set(CURLOPT_USERNAME, user) }
@@ -58,20 +56,20 @@ import CarameloCCurl
         unsafe errorBuffer.deallocate()
     }
 
-    /// Whether the last transfer went over a connection that was open before it.
+    /// Whether the last transfer reused an open connection.
     var wasReused: Bool { unsafe caramelo_curl_new_connections(handle) == 0 }
 
-    /// Whether the server understands SMTPUTF8; nil before its greeting.
+    /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     var hasUTF8: Bool? { transfer.dialogue.hasUTF8 }
 
-    /// Connects and logs in, unless that is done.
-    /// - Parameter sender: if given, a mail from and to this address is begun and then dropped.
+    /// Verifies that the server responds, after connecting and logging in if necessary.
+    /// - Parameter sender: if given, the check starts a mail from and to this address, and then aborts it with RSET.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
-        // Some servers refuse us only at the recipient. Whether this recipient exists doesn't matter.
+        // Some servers refuse a client only at RCPT. It does not matter whether this recipient exists.
         if let sender { _ = try accepts(sender, from: sender, within: limit) } else { try run("NOOP", within: limit) }
     }
 
-    /// Whether the server accepts a recipient. The mail is begun and then dropped.
+    /// Whether the server accepts a recipient. The mail transaction is started and then aborted with RSET.
     func accepts(_ recipient: MailAddress, from sender: MailAddress, within limit: Duration?) throws(SMTPUnavailable)
         -> Bool
     {
@@ -81,6 +79,7 @@ import CarameloCCurl
         return isAccepted
     }
 
+    /// Sends one SMTP command.
     /// - Returns: whether the server has accepted the command.
     @discardableResult
     private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable)
@@ -89,11 +88,11 @@ import CarameloCCurl
         try renewToken()
         try set(CURLOPT_UPLOAD, 0)
         try set(CURLOPT_NOBODY, 1)
-        // libcurl decodes it like a part of a URL.
+        // libcurl percent-decodes a custom command.
         try set(CURLOPT_CUSTOMREQUEST, command.replacing("%", with: "%25"))
         let code = perform([], within: limit)
         guard code == CURLE_OK else {
-            // This throws for most failures, with a better text.
+            // For most failures this call throws an error with a more precise description.
             _ = try classify(code)
             if mayBeRefused { return false }
             throw SMTPUnavailable(describe(code))
@@ -103,7 +102,7 @@ import CarameloCCurl
     }
 
     /// Sends one mail.
-    /// - Throws: ``SMTPUnavailable`` for a failure that is not about the mail.
+    /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to the mail.
     func send(_ mail: [UInt8], from sender: MailAddress, to recipient: MailAddress) throws(SMTPUnavailable)
         -> SMTPResult
     {
@@ -139,16 +138,16 @@ import CarameloCCurl
         return unsafe curl_easy_perform(handle)
     }
 
-    /// Whether to continue with the current mail.
+    /// Whether to continue the current transfer. libcurl's progress callback calls this method.
     ///
-    /// libcurl's connect timeout includes the login. Ours is short only until the connection is open, so that libcurl
-    /// soon tries a host's next address when one is dead.
+    /// libcurl's connect timeout also covers the login. The timeout starts short, so that libcurl soon tries the host's
+    /// next address if one address is dead. It is extended as soon as the TCP connection is open.
     fileprivate func mayContinue() -> Bool {
         if !hasConnected, unsafe caramelo_curl_is_connected(handle) != 0 {
             hasConnected = setConnectTimeout(timeouts.preparation * 2)
         }
         if transfer.mayContinue() { return true }
-        // Otherwise libcurl would use the connection for the next mail, though the server is not done with this one.
+        // Otherwise libcurl would send the next mail on this connection while the server still processes this mail.
         _ = setReuse(false)
         return false
     }
@@ -162,6 +161,7 @@ import CarameloCCurl
         return unsafe caramelo_curl_set_number(handle, CURLOPT_CONNECTTIMEOUT_MS, Int(milliseconds)) == CURLE_OK
     }
 
+    /// Converts a failed transfer into the mail's result, or throws if the failure is not specific to the mail.
     private func classify(_ code: CURLcode) throws(SMTPUnavailable) -> SMTPResult {
         switch transfer.abortReason {
         case .interrupted: return .interrupted
@@ -193,8 +193,8 @@ import CarameloCCurl
         try set(CURLOPT_SSLVERSION, caramelo_curl_tls_1_2)
         if let authorities = server.authorities { try set(CURLOPT_CAINFO, authorities) }
         if server.encryption == .opportunistic {
-            // An attacker who could forge a certificate could also hide the offer of STARTTLS. Verifying would only
-            // keep mail from servers with self-signed certificates.
+            // An attacker who could forge a certificate could also hide the offer of STARTTLS. Verification would add
+            // no security, and would block mails to servers with self-signed certificates.
             try set(CURLOPT_SSL_VERIFYPEER, 0)
             try set(CURLOPT_SSL_VERIFYHOST, 0)
         }
@@ -238,7 +238,7 @@ import CarameloCCurl
         try expect(unsafe caramelo_curl_set_text(handle, option, value))
     }
 
-    /// An option that has no effect, as in a libcurl without TLS, must be an error.
+    /// Throws if libcurl has rejected an option. A libcurl without TLS, for example, must not silently send plain text.
     private func expect(_ code: CURLcode) throws(SMTPUnavailable) {
         guard code == CURLE_OK else {
             throw SMTPUnavailable("can't set a libcurl option: \(unsafe String(cString: curl_easy_strerror(code)))")

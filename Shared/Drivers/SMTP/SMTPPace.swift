@@ -1,33 +1,34 @@
-/// How many mails a second may begin while the server throttles.
+/// An adaptive rate limit for mails, which applies while the server throttles.
 ///
-/// The server does not state its limit, and other replicas share it. So the rate adapts as TCP's window does: each
-/// throttled mail lowers it by a fraction, and each accepted mail raises it by a constant. That follows a limit on
-/// concurrent mails as well as a limit on mails a second, and gives each replica about the same share.
+/// The server does not announce its limit, and other replicas share that limit. The rate therefore adapts like TCP's
+/// congestion window: each throttled mail lowers it by a fraction, and each accepted mail raises it by a constant. This
+/// works for limits on concurrent mails as well as on mails per second, and gives each replica about the same share.
 struct SMTPPace {
     typealias Instant = ContinuousClock.Instant
 
-    /// Mails a second.
+    /// The current rate, in mails per second.
     private var rate = initialRate
     private var lastStart: Instant?
     private var lastRefusal: Instant?
     /// The first refusal since the server last accepted a mail.
     private var refusedSince: Instant?
 
-    /// High, because the rate falls much faster than it rises.
+    /// The initial rate is high, because the rate falls much faster than it rises.
     private static let initialRate = 100.0
-    /// Its interval is shorter than a silence that counts as an outage: see ``SMTPSilenceDetector``.
+    /// At this rate, the interval between mails is still shorter than the timeout of ``SMTPSilenceDetector``.
     static let minimumRate = 0.5
     private static let decreaseFactor = 0.9
     private static let increase = 0.5
     /// How long mails are paced after a throttling reply.
     static let activeDuration = Duration.seconds(60)
-    /// Refusals that last longer are not caused by a limit per second.
+    /// If refusals continue for longer than this without an accepted mail, their cause is not a per-second limit.
     private static let blockedAfter = Duration.milliseconds(1_500)
 
     /// Whether mails are paced.
     func isActive(now: Instant = .now) -> Bool { lastRefusal.map { now - $0 < Self.activeDuration } ?? false }
 
-    /// Whether the server keeps refusing, as at a limit per minute. Each refusal then halves the rate.
+    /// Whether the server refuses every mail, as it does after a per-minute limit is reached. Each refusal then halves
+    /// the rate.
     var isBlocked: Bool {
         guard let refusedSince, let lastRefusal else { return false }
         return lastRefusal - refusedSince > Self.blockedAfter
@@ -48,7 +49,7 @@ struct SMTPPace {
         refusedSince = nil
     }
 
-    /// - Parameter floor: this refusal does not lower the rate below so many mails a second.
+    /// - Parameter floor: the rate, in mails per second, below which this refusal must not push the current rate.
     mutating func recordRefusal(floor: Double = minimumRate, now: Instant = .now) {
         if !isActive(now: now) { self = Self() }
         lastStart = lastStart ?? now

@@ -1,6 +1,7 @@
-/// The connections of an ``SMTPClient``, and the mails that wait for one.
+/// Holds the connections of an ``SMTPClient``, and the queue of mails that wait for a connection.
 ///
-/// A new connection is checked before it gets a mail. So no mail depends on whether the server takes one more.
+/// A new connection is checked before it carries a mail, so a mail does not fail just because the server refuses an
+/// additional connection.
 struct SMTPPool {
     typealias Continuation = CheckedContinuation<Result<SMTPConnection?, SMTPUnavailable>, Never>
 
@@ -10,23 +11,23 @@ struct SMTPPool {
         let continuation: Continuation
     }
 
-    /// The most mails that are sent at a time.
+    /// The maximum number of mails that are sent concurrently.
     private let size: Int
     private var idle: [SMTPConnection] = []
-    /// By priority, and then oldest first.
+    /// The waiting mails, ordered by descending priority and then oldest first.
     private(set) var waiting: [WaitingMail] = []
-    /// How many connections carry a mail.
+    /// The number of connections that are sending a mail.
     private(set) var sendingCount = 0
-    /// How many are being opened or checked.
+    /// The number of connections that are being opened or checked.
     private(set) var checkingCount = 0
-    /// A lower number of connections, after the server has refused one.
+    /// A temporary cap on the number of connections, set after the server has refused a connection.
     private var limit: (count: Int, until: ContinuousClock.Instant)?
     /// The pace of all mails.
     var pace = SMTPPace()
     /// Set while the pace holds mails back: the time at which ``dispatch()`` must be called.
     private(set) var pauseEnd: ContinuousClock.Instant?
 
-    /// How long the number stays lower.
+    /// How long that cap lasts.
     private static let limitDuration = Duration.seconds(60)
 
     init(size: Int) { self.size = size }
@@ -43,13 +44,13 @@ struct SMTPPool {
         dispatch()
     }
 
-    /// Ends the wait of the mails that have waited for at least so long.
+    /// Resumes the mails that have waited for at least `time` with `result`, and removes them from the queue.
     mutating func dismiss(after time: Duration = .zero, with result: Result<SMTPConnection?, SMTPUnavailable>) {
         let now = ContinuousClock.now
         dismiss(with: result) { now - $0.since >= time }
     }
 
-    /// Ends the wait of the mails that have waited for at least so long, and are behind a mail of a higher priority.
+    /// Dismisses the mails that have waited for at least `time` and are queued behind a mail of a higher priority.
     mutating func dismissOvertaken(after time: Duration) {
         guard let highest = waiting.first?.priority else { return }
         let now = ContinuousClock.now
@@ -63,18 +64,18 @@ struct SMTPPool {
         waiting.removeAll(where: isDue)
     }
 
-    /// How many connections to open for the mails that have waited for at least so long.
+    /// The number of connections to open for the mails that have waited for at least `time`.
     func connectionsNeeded(after time: Duration) -> Int {
         let now = ContinuousClock.now
         let maxCount = limit.flatMap { now < $0.until ? $0.count : nil } ?? size
         var wanted = waiting.count { now - $0.since >= time }
-        // Paced mails begin one by one.
+        // Paced mails start one at a time, so they need at most one new connection.
         if pace.isActive(now: now) { wanted = min(wanted, pauseEnd == nil ? 1 : 0) }
         return max(0, min(wanted - checkingCount, maxCount - count))
     }
 
-    /// Counts a check.
-    /// - Returns: an idle connection for it, if there is one.
+    /// Records that a check begins.
+    /// - Returns: an idle connection to check; `nil` if the caller must create a connection.
     mutating func beginCheck() -> SMTPConnection? {
         checkingCount += 1
         return idle.popLast()
@@ -90,16 +91,17 @@ struct SMTPPool {
         release(connection, isUsable: isUsable)
     }
 
-    /// Ends a mail that has a result. A server that throttles may count open connections, so a spare one is closed.
+    /// Takes a connection back after a mail. If the mail was throttled and another connection is idle, this connection
+    /// is closed, because the server may be counting open connections.
     mutating func endSending(_ connection: SMTPConnection, with result: SMTPResult) {
         let isSpare = if case .throttled = result { !idle.isEmpty } else { false }
         endSending(connection, isUsable: !isSpare)
     }
 
-    /// Opens no further connection for a while.
+    /// Caps the pool at its current number of connections for a while.
     mutating func stopGrowing() { limit = (max(1, count), .now + Self.limitDuration) }
 
-    /// Starts anew, when the server is unavailable: the waiting mails fail, and the idle connections are closed.
+    /// Fails the waiting mails, closes the idle connections and lifts the cap. Call it when the server is unavailable.
     mutating func reset(because failure: SMTPUnavailable) {
         dismiss(with: .failure(failure))
         for connection in idle { connection.closeLater() }
@@ -108,7 +110,7 @@ struct SMTPPool {
     }
 
     private mutating func release(_ connection: SMTPConnection, isUsable: Bool) {
-        // One more than `size` may stay: it is checked while all others wait for slow answers.
+        // The pool may keep one connection more than `size`, for checks while all others wait for slow replies.
         if isUsable, idle.count + sendingCount <= size {
             idle.append(connection)
         } else {

@@ -1,43 +1,44 @@
 /// The result of sending a mail.
 package enum SMTPResult: Sendable, Equatable {
-    /// The server has taken it.
+    /// The server has accepted the mail.
     case sent
-    /// The server will never take it.
+    /// The server has refused the mail permanently.
     case refused(SMTPRefusal)
-    /// The server refuses it now, but may accept it within days: the mailbox is full, a daily limit is reached, or it
-    /// objects to us and not to this mail. The text is its reply.
+    /// The server has deferred the mail, and may accept it within days. For example, the mailbox is full, a daily limit
+    /// is reached, or the server objects to this client or sender. The text is the server's reply.
     case putOff(String)
-    /// The server asks us to send less; the text is its reply. The limit is known to affect all mails only if the
-    /// server has refused before it knew the recipient.
+    /// The server asks the client to slow down; the text is its reply. `affectsAll` is `true` if the server refused
+    /// before it knew the recipient, which proves that the limit applies to all mails.
     case throttled(String, affectsAll: Bool)
-    /// The mail is not tried, because its recipient is throttled and has to wait.
+    /// The mail was not attempted, because mails to its recipient are throttled and must wait.
     case withheld
-    /// The mail is not sent, because it has waited too long for its turn.
+    /// The mail was not attempted, because it waited too long for a connection.
     case notSent
-    /// The server received the whole mail, but did not confirm it. The text says why.
+    /// The whole mail was transmitted, but the server did not reply. The text is the reason.
     case unanswered(String)
     /// The service is shutting down and has stopped waiting. The server may have accepted the mail.
     case interrupted
 }
 
-/// Why a mail will never be taken.
+/// The reason for a permanent refusal.
 package enum SMTPRefusal: Sendable, Equatable {
-    /// The recipient does not exist, or takes no mail from us; the text is the server's reply, or the problem.
+    /// The recipient does not exist or accepts no mail from us. The text is the server's reply or a description.
     case recipient(String)
-    /// The server does not want this mail; the text is its reply.
+    /// The server refuses the mail's content. The text is the server's reply.
     case content(String)
 }
 
-/// The mail server is unavailable, or our settings are wrong: no connection, no encryption, a refused login or sender,
-/// or a server that is shutting down. The same mail may be sent later.
+/// A failure that affects all mails, because the server is unavailable or our settings are wrong. Examples are a failed
+/// connection or TLS handshake, a refused login or sender, and a server that is shutting down. The mail may be retried
+/// later.
 package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
-    /// The server's reply or the failure, and at which step.
+    /// The server's reply or the error, and the SMTP step at which it occurred.
     package let description: String
     /// Whether the server closed the connection; false if it was silent or refused something.
     let isClosed: Bool
-    /// Whether we gave up because of an ``SMTPSilenceDetector``.
+    /// Whether the transfer was abandoned because of a silent server; see ``SMTPSilenceDetector``.
     var isAbandoned = false
-    /// Whether the whole mail had been sent, so that the server may have taken it.
+    /// Whether the whole mail was transmitted, so that the server may have accepted it.
     package internal(set) var mayHaveArrived = false
 
     static let silent = SMTPUnavailable("the server does not respond on any connection")
@@ -55,9 +56,9 @@ extension SMTPDialogue {
 
     /// Classifies a mail's failure by the server's replies.
     /// - Parameters:
-    ///   - failure: libcurl's text for it.
-    ///   - isTimeout: whether it is a timeout.
-    /// - Throws: ``SMTPUnavailable`` for a failure that is not about the mail.
+    ///   - failure: libcurl's error message.
+    ///   - isTimeout: whether the transfer has timed out.
+    /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to the mail.
     func classify(failure: String, isTimeout: Bool) throws(SMTPUnavailable) -> SMTPResult {
         guard let code else {
             if isMailSent { return .unanswered(failure) }
@@ -68,9 +69,10 @@ extension SMTPDialogue {
         switch code / 100 {
         case 4 where mayBeThrottling && Throttling.isRequested(code: code, text: text):
             return .throttled(text, affectsAll: !isMailSpecific)
-        // Some servers close the connection because of one address, mailbox or policy (RFC 3463).
+        // The status subjects 1, 2 and 7 (RFC 3463) concern one address, mailbox or policy. Such a reply defers only
+        // this mail, even if the server also closes the connection with 421.
         case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .putOff(text)
-        // Every other mail would get these replies, too.
+        // These replies are not specific to this mail.
         case 4...5 where code == Self.closingCode || Self.loginCodes.contains(code) || !isMailSpecific:
             throw SMTPUnavailable("\(text) (\(stageDescription))", isClosed: code == Self.closingCode)
         case 4: return .putOff(text)

@@ -2,19 +2,19 @@ import CarameloConnections
 
 /// The address of a mail server, with the login and the encryption.
 package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
-    /// When the connection is encrypted.
+    /// How the connection is encrypted.
     package enum Encryption: String, Sendable, Equatable, CaseIterable {
-        /// From its first byte, `smtps://`.
+        /// TLS from the first byte, selected by `smtps://`.
         case implicit
-        /// By STARTTLS, with a certificate that can be verified; otherwise no login and no mail is sent.
+        /// STARTTLS with a verified certificate. If that fails, neither the login nor a mail is sent.
         case required
-        /// By STARTTLS if the server offers it, with any certificate.
+        /// STARTTLS if the server offers it. The certificate is not verified.
         case opportunistic
-        /// Not at all.
+        /// No encryption.
         case never
     }
 
-    /// Why a URL is invalid. The text contains nothing secret.
+    /// The error for an invalid URL. Its description contains no secrets.
     package typealias Invalid = ServerURL.Invalid
 
     /// A name, an IPv4 address or an IPv6 address (without brackets).
@@ -22,34 +22,36 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     /// 1 to 65535.
     package let port: Int
     package let encryption: Encryption
-    /// A PEM file with the authorities to trust instead of the system's; nil for the system's.
+    /// The path of a PEM file with the certificate authorities to trust; `nil` for the system's authorities.
     package let authorities: String?
-    /// Our name in EHLO: a host or an address in brackets; nil for this host's name.
+    /// The client's name in EHLO: a host name, or an IP address in brackets; `nil` for this machine's name.
     package let clientName: String?
     let user: String?
     let password: String?
     /// A file with the user's OAuth access token, for a login by XOAUTH2.
     let tokenFile: String?
 
-    /// Host and port; no password.
+    /// The host and port, without the login.
     package var description: String { ServerURL.authority(host: host, port: port) }
 
-    /// The URL for libcurl, without the login. Its path is our name.
+    /// The URL for libcurl, without the login. libcurl sends the URL's path as the client's name in EHLO.
     var url: String {
         "\(encryption == .implicit ? "smtps" : "smtp")://\(description)"
             + (clientName.map { "/\($0.replacing("[", with: "%5B").replacing("]", with: "%5D"))" } ?? "")
     }
 
-    /// Reads `smtp[s]://[user:password@]host[:port][?starttls=required|opportunistic|never]`.
+    /// Parses `smtp[s]://[user:password@]host[:port][?starttls=required|opportunistic|never]`.
     ///
-    /// The default port is 25, or 465 for `smtps://`; reserved characters in user and password are percent-encoded. The
-    /// default for STARTTLS is required with a password and opportunistic without one; opportunistic with a password is
-    /// refused. With a token file the URL has a user without a password, and the token counts as one.
+    /// The default port is 25, or 465 for `smtps://`. Reserved characters in the user and password must be
+    /// percent-encoded. With a token file, the URL must have a user and no password.
+    ///
+    /// With a login, STARTTLS defaults to `required`, and `opportunistic` is refused. Without a login, STARTTLS
+    /// defaults to `opportunistic`.
     /// - Parameters:
     ///   - url: the URL.
-    ///   - authorities: see the property of that name.
-    ///   - clientName: see the property of that name.
-    ///   - tokenFile: see the property of that name.
+    ///   - authorities: the path of the CA file; `nil` for the system's authorities.
+    ///   - clientName: the name to send in EHLO; `nil` for this machine's name.
+    ///   - tokenFile: the path of a file with an OAuth access token, which replaces the password.
     /// - Throws: ``Invalid`` for any other URL.
     package init(
         url text: String, authorities: String? = nil, clientName: String? = nil, tokenFile: String? = nil
@@ -100,7 +102,7 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
             && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || punctuation.contains($0)) }
     }
 
-    /// Reads `?starttls=…`.
+    /// Parses `?starttls=…`.
     private static func option(_ text: Substring) throws(Invalid) -> Encryption {
         let prefix = "?starttls="
         guard text.hasPrefix(prefix), let value = Encryption(rawValue: String(text.dropFirst(prefix.count))),

@@ -1,36 +1,39 @@
 import CarameloLocking
 
-/// Tells a silent mail server from a slow one. All connections to the server share it.
+/// Distinguishes an unresponsive mail server from a slow server. All connections to the server share one detector.
 ///
-/// A slow mail proves nothing, because the server may scan it for minutes. The server is silent when it says nothing on
-/// any connection, not even to a check, for longer than it has lately needed.
+/// One slow mail does not indicate an outage, because the server may scan a mail for minutes. The server counts as
+/// *silent* when no connection, including the connection of a check, receives a reply within the timeout. The timeout
+/// adapts to the server's recent response times.
 final class SMTPSilenceDetector: Sendable {
     private struct State {
-        /// Since when an answer is awaited.
+        /// The time of the last reply on any connection, or of the last restart of the timer.
         var quietSince = ContinuousClock.now
-        /// The longest recent wait that an answer has ended; `nil` before the first answer.
+        /// The longest recent wait for a reply, and when that reply arrived; `nil` before the first reply.
         var slowestReply: (wait: Duration, at: ContinuousClock.Instant)?
+        /// When the server was last declared silent.
         var silentAt: ContinuousClock.Instant?
+        /// When the server last replied after it had been declared silent.
         var recoveredAt: ContinuousClock.Instant?
         var isSilent = false
     }
 
-    /// The patience with a server that has been quick.
+    /// The timeout for a server whose recent replies were fast.
     private let minTimeout: Duration
     private let state = Locked(State())
 
-    /// How long a slow answer counts.
+    /// How long a slow reply keeps the timeout raised.
     private static let slowReplyLifetime = Duration.seconds(600)
 
     init(minTimeout: Duration) { self.minTimeout = minTimeout }
 
-    /// Whether the server was found silent, and has not spoken since.
+    /// Whether the server has been declared silent and has not replied since.
     var isSilent: Bool { state.withLock { $0.isSilent } }
 
-    /// For how long the server has said nothing.
+    /// The time since the last reply or restart.
     func quietTime(now: ContinuousClock.Instant = .now) -> Duration { state.withLock { now - $0.quietSince } }
 
-    /// For how long it may say nothing.
+    /// The quiet time after which the server counts as silent: twice the slowest recent reply, or at least the minimum.
     func timeout(now: ContinuousClock.Instant = .now) -> Duration { state.withLock { timeout($0, now) } }
 
     private func timeout(_ state: State, _ now: ContinuousClock.Instant) -> Duration {
@@ -40,13 +43,13 @@ final class SMTPSilenceDetector: Sendable {
         return max(minTimeout, slowestReply.wait * 2)
     }
 
-    /// Starts the count anew, because nothing was asked or nobody has listened until now.
+    /// Restarts the timer after a period in which no reply was expected, or in which this process was frozen.
     func restart(now: ContinuousClock.Instant = .now) { state.withLock { $0.quietSince = now } }
 
-    /// Notes that the server has said something.
+    /// Records a reply on any connection, which ends a silence.
     func recordReply(now: ContinuousClock.Instant = .now) {
         state.withLock { state in
-            // An outage looks like a very slow answer. So each one at most doubles the patience.
+            // An outage looks like a very slow reply. Cap the wait, so that each outage at most doubles the timeout.
             let wait = min(now - state.quietSince, timeout(state, now))
             let isSlowest = state.slowestReply.map { wait >= $0.wait || now - $0.at >= Self.slowReplyLifetime } ?? true
             if isSlowest { state.slowestReply = (wait, now) }
@@ -56,8 +59,8 @@ final class SMTPSilenceDetector: Sendable {
         }
     }
 
-    /// Decides whether the server is silent. Call it only while mails wait for the server.
-    /// - Returns: whether it has become silent just now.
+    /// Declares the server silent if the timeout has expired. Call it only while mails wait for the server.
+    /// - Returns: `true` only for the call that declares the silence.
     func detectSilence(now: ContinuousClock.Instant = .now) -> Bool {
         state.withLock { state in
             guard !state.isSilent, now - state.quietSince > timeout(state, now) else { return false }
@@ -67,8 +70,8 @@ final class SMTPSilenceDetector: Sendable {
         }
     }
 
-    /// Whether a mail that the server can't have yet is to be given up. Another replica may send it, so this one must
-    /// not.
+    /// Whether the server has been silent at any time since `start`. If so, a mail that is not yet fully transmitted
+    /// must be abandoned, because another replica may send it.
     func wasSilent(since start: ContinuousClock.Instant) -> Bool {
         state.withLock { state in
             if state.isSilent { return true }
@@ -77,8 +80,9 @@ final class SMTPSilenceDetector: Sendable {
         }
     }
 
-    /// Whether a connection is dead: the server speaks again after a silence, but not on this one.
-    /// - Parameter latest: when the connection last sent or received something.
+    /// Whether a connection is dead. That is the case if the server has recovered from a silence, and this connection
+    /// has stayed quiet for longer than the minimum timeout since then.
+    /// - Parameter lastActivity: when the connection last sent or received data.
     func isDead(since lastActivity: ContinuousClock.Instant, now: ContinuousClock.Instant = .now) -> Bool {
         state.withLock { state in
             guard let recoveredAt = state.recoveredAt else { return false }

@@ -1,42 +1,43 @@
 import CarameloLocking
 
-/// The timeouts for a mail server, as in RFC 5321, section 4.5.3.2, shared by all connections to it. A client that
-/// gives up sooner sends duplicates, because the server may have accepted the mail.
+/// The timeouts that all connections to a mail server share. The timeouts of the SMTP steps follow RFC 5321, section
+/// 4.5.3.2. Shorter timeouts would cause duplicates, because the server may have accepted a mail that timed out.
 final class SMTPTimeouts: Sendable {
-    /// For connecting; the RFC has no limit for that.
+    /// The timeout for opening the connection, which the RFC does not specify.
     let connection: Duration
-    /// For the greeting, and the replies to EHLO, STARTTLS, a login, MAIL and RCPT.
+    /// The timeout for the greeting, and for each reply to EHLO, STARTTLS, AUTH, MAIL and RCPT.
     let reply: Duration
-    /// For the reply to DATA.
+    /// The timeout for the reply to DATA.
     let dataInitiation: Duration
-    /// For each part of the mail.
+    /// The timeout for sending each block of the content.
     let dataBlock: Duration
-    /// For the reply to the whole mail.
+    /// The timeout for the final reply, after the whole content has been sent.
     let dataTermination: Duration
-    /// For all steps before that reply together. RabbitMQ requeues a message that is held for 30 minutes.
+    /// The total timeout for all steps before the final reply. It is needed because RabbitMQ requeues a message that
+    /// stays unacknowledged for 30 minutes.
     let preparation: Duration
-    /// How long a mail waits for a busy connection before it gets a new one.
+    /// How long a mail waits for a busy connection before the pool opens another connection.
     let growthDelay: Duration
-    /// How long a mail waits for a connection at most.
+    /// The maximum time that a mail waits for a connection.
     let queueWait: Duration
-    /// The same while all mails are paced. A longer wait would look like a stalled consumer.
+    /// The maximum wait for a connection while all mails are paced. A longer wait would look like a stalled consumer.
     let pacedWait: Duration
-    /// How long a mail waits while mails of a higher priority get the connections.
+    /// The maximum wait for a connection while mails of a higher priority are ahead in the queue.
     let overtakenWait: Duration
-    /// How long the server may say nothing before it is checked, and the time from one check to the next.
+    /// The quiet time after which the server is checked, and the interval between checks.
     let checkInterval: Duration
-    /// For a check that must not wait for a dead connection.
+    /// The total timeout for a check that must not hang on a dead connection.
     let shortCheck: Duration
-    /// Ends the waits sooner where the server says nothing at all.
+    /// Detects a server that responds on no connection, so that mails can fail before their timeouts expire.
     let silence: SMTPSilenceDetector
 
     private let shutdownDeadline = Locked<ContinuousClock.Instant?>(nil)
 
     /// - Parameters:
     ///   - second: the length of a second; shorter in tests.
-    ///   - end: see the property of that name.
-    ///   - patience: how long a server that has been quick may say nothing at all.
-    ///   - queueWait: see the property of that name.
+    ///   - dataTermination: overrides the timeout for the final reply.
+    ///   - silenceTimeout: the minimum timeout of ``silence``.
+    ///   - queueWait: the maximum time that a mail waits for a connection.
     init(
         second: Duration = .seconds(1), dataTermination: Duration? = nil, silenceTimeout: Duration = .seconds(5),
         queueWait: Duration = .seconds(60)
@@ -56,11 +57,10 @@ final class SMTPTimeouts: Sendable {
         silence = SMTPSilenceDetector(minTimeout: silenceTimeout)
     }
 
-    /// Sets the time after which everything is interrupted.
+    /// Begins the shutdown: all transfers are interrupted after `time`. An earlier deadline stays in effect.
     func endWithin(_ time: Duration) { shutdownDeadline.withLock { $0 = min($0 ?? .now + time, .now + time) } }
 
-    /// Whether that time is over.
     var isPastShutdownDeadline: Bool { shutdownDeadline.withLock { $0.map { $0 <= .now } ?? false } }
-    /// Whether such a time is set.
+    /// Whether ``endWithin(_:)`` has been called.
     var isShuttingDown: Bool { shutdownDeadline.withLock { $0 != nil } }
 }

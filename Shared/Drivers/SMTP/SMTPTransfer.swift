@@ -1,14 +1,14 @@
 import CarameloCCurl
 
-/// The state of a mail in transit, for libcurl's callbacks: the unsent rest, the dialogue and the timeouts.
+/// The state that libcurl's callbacks need during one transfer: the unsent bytes, the SMTP dialogue and the timeouts.
 final class SMTPTransfer {
-    /// Why we ended it, and not libcurl.
+    /// Why the progress callback has aborted a transfer.
     enum AbortReason {
-        /// The server was too slow.
+        /// One of our timeouts has expired.
         case timedOut
-        /// The service ends.
+        /// The service is shutting down.
         case interrupted
-        /// The server has been silent on all connections.
+        /// The server has been silent on all connections, or this connection is dead after such a silence.
         case abandoned
     }
 
@@ -16,17 +16,19 @@ final class SMTPTransfer {
     private(set) var abortReason: AbortReason?
     private var unsent: ArraySlice<UInt8> = []
     private var startedAt = ContinuousClock.now
-    /// When something was last sent or received.
+    /// When data was last sent or received.
     private var lastActivity = ContinuousClock.now
+    /// Whether the transfer is a mail, as opposed to a check.
     private var isMail = false
     private var deadline: ContinuousClock.Instant?
     private let timeouts: SMTPTimeouts
 
     init(_ timeouts: SMTPTimeouts) { self.timeouts = timeouts }
 
+    /// Prepares for the next transfer.
     /// - Parameters:
-    ///   - mail: empty for a check.
-    ///   - limit: the time for all of it, if that is less than its steps have.
+    ///   - mail: the encoded mail; empty for a check.
+    ///   - limit: a total timeout, which applies in addition to the timeouts of the steps.
     func start(_ mail: [UInt8], within limit: Duration? = nil) {
         unsent = mail[...]
         isMail = !mail.isEmpty
@@ -37,7 +39,7 @@ final class SMTPTransfer {
         lastActivity = startedAt
     }
 
-    /// Copies the next part of the mail.
+    /// Copies the next block of the mail into libcurl's buffer, and returns the number of bytes.
     func read(into space: UnsafeMutableRawBufferPointer) -> Int {
         let part = unsent.prefix(space.count)
         unsafe space.copyBytes(from: part)
@@ -45,7 +47,7 @@ final class SMTPTransfer {
         return part.count
     }
 
-    /// Notes what was sent or received.
+    /// Records data that libcurl's debug callback reports as sent or received.
     func record(_ data: UnsafeRawBufferPointer, _ kind: curl_infotype) {
         switch kind {
         case CURLINFO_HEADER_OUT: dialogue.sent(unsafe String(decoding: data, as: UTF8.self))
@@ -58,7 +60,7 @@ final class SMTPTransfer {
         lastActivity = .now
     }
 
-    /// Whether there is time left; libcurl asks about once a second.
+    /// Whether the transfer may continue; sets ``abortReason`` otherwise. libcurl calls this about once a second.
     func mayContinue() -> Bool {
         let now = ContinuousClock.now
         if timeouts.isPastShutdownDeadline {
@@ -79,7 +81,8 @@ final class SMTPTransfer {
         !dialogue.isMailSent && now - startedAt > timeouts.preparation
     }
 
-    /// A mail that the server may have waits through a silence, because its answer would spare a second copy.
+    /// Whether to abort because of a silent server. A fully transmitted mail keeps waiting during a silence, because
+    /// the server may have accepted it, and the reply would prevent a duplicate.
     private var isAbandoned: Bool {
         if isMail, !dialogue.isMailSent { return timeouts.silence.wasSilent(since: startedAt) }
         return timeouts.silence.isDead(since: lastActivity)
@@ -92,10 +95,10 @@ final class SMTPTransfer {
     }
 }
 
-/// The last command to the server and its reply. libcurl reports the same code for all refusals, so this type reads
-/// what libcurl sends and receives. It keeps nothing of a login.
+/// Tracks the last SMTP command and its reply. libcurl reports the same error code for all refusals, so this type
+/// parses the lines that libcurl sends and receives. It never stores credentials.
 struct SMTPDialogue {
-    /// The commands, in their order.
+    /// The stages of an SMTP session, in their order.
     enum Stage {
         case greeting, login, sender, recipient, content
     }
@@ -106,19 +109,19 @@ struct SMTPDialogue {
     private(set) var code: Int?
     /// The whole reply.
     private(set) var text = ""
-    /// Whether a part of the mail itself was sent.
+    /// Whether any of the mail's content has been sent.
     private(set) var hasContentBegun = false
-    /// Whether all of the mail was sent, so that the server may have taken it even without a reply.
+    /// Whether the whole mail has been sent, so that the server may have accepted it even if no reply arrives.
     private(set) var isMailSent = false
-    /// Whether the server understands SMTPUTF8; nil before its greeting.
+    /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     private(set) var hasUTF8: Bool?
     private var isReplyComplete = true
-    /// Whether QUIT was sent: the reply to that must not hide the failure before it.
+    /// The reply to QUIT is ignored, so that it does not overwrite the refusal that preceded it.
     private var isQuitSent = false
 
     private static let maxTextLength = 400
 
-    /// Begins with the next mail, maybe on the same connection.
+    /// Resets the state for the next transfer, which may use the same connection.
     mutating func start() {
         stage = .greeting
         isQuitSent = false
@@ -127,7 +130,7 @@ struct SMTPDialogue {
         resetReply()
     }
 
-    /// Notes a command.
+    /// Records a command that was sent.
     mutating func sent(_ line: String) {
         switch line.prefix(while: { $0 != " " && !$0.isNewline }) {
         case "EHLO", "HELO":
@@ -153,7 +156,7 @@ struct SMTPDialogue {
         isMailSent = isAll
     }
 
-    /// Notes a line of a reply.
+    /// Records one line of a reply.
     mutating func received(_ line: String) {
         guard !isQuitSent else { return }
         let line = line.onOneLine

@@ -1,9 +1,9 @@
 /// Decides when mails to throttled recipients may be tried again.
 ///
-/// Once the server knows the recipient, its refusal may be due to a limit for the address, the domain or the whole
-/// account, and the wording does not tell which. So other recipients are still tried at once. Throttled recipients
-/// share a pace, which follows the account's limit if there is one. An address that the server keeps refusing is also
-/// paused, so that it does not use up that pace.
+/// A refusal after RCPT may come from a limit for the address, the domain or the whole account, and the reply does not
+/// show which. Mails to other recipients are therefore not delayed. All throttled recipients share one pace, which
+/// adapts to the account's limit if there is such a limit. An address that the server keeps refusing also gets its own
+/// pause, so that it does not use up the shared rate.
 struct ThrottledRecipients {
     typealias Instant = ContinuousClock.Instant
 
@@ -13,20 +13,22 @@ struct ThrottledRecipients {
         var last: Instant
         var count = 0
 
+        /// The pause lasts a quarter of the time that the refusals span, but at most one second per refusal, and at
+        /// most `maxPause`.
         var pauseEnd: Instant { last + min((last - first) / 4, .seconds(count), maxPause) }
     }
 
     private var pace = SMTPPace()
     private var lastPriority = MailPriority.normal
-    /// By the hash of the address.
+    /// The refusals of each address, keyed by the address's hash.
     private var refusals: [Int: Refusals] = [:]
-    /// The domains of the latest first refusals, oldest first.
+    /// The most recent domains in which a recipient was refused for the first time, oldest first.
     private var domains: [String] = []
 
     private static let maxPause = Duration.seconds(60)
     private static let refusalLifetime = Duration.seconds(300)
     private static let capacity = 10_000
-    /// So many domains may have their own limits at the same time.
+    /// Refusals in up to this many domains are attributed to per-domain limits instead of an account-wide limit.
     private static let maxLimitedDomains = 3
 
     /// Whether the latest mail to this address was throttled.
@@ -36,7 +38,8 @@ struct ThrottledRecipients {
 
     /// How long a mail to a throttled recipient has to wait.
     func pause(for address: MailAddress, _ priority: MailPriority, now: Instant = .now) -> Duration {
-        // A shorter pause lets the more urgent mail go first. Mails that only fail must not exclude the others.
+        // Scale the pause so that mails of a higher priority go first. Priorities are ignored while the server refuses
+        // everything, so that mails that always fail cannot starve the others.
         var intervals = 1.0
         if !pace.isBlocked, priority != lastPriority { intervals = priority > lastPriority ? 0.5 : 3 }
         let ends = [pace.pauseEnd(intervals: intervals, now: now), refusals[Self.key(address)]?.pauseEnd]
@@ -53,7 +56,7 @@ struct ThrottledRecipients {
         refusals[Self.key(address)] = nil
     }
 
-    /// - Parameter wasPaced: whether the attempt had to keep the pace. Other attempts say nothing about the rate.
+    /// - Parameter wasPaced: whether the attempt was subject to the pace. Only such attempts affect the rate.
     mutating func recordRefusal(of address: MailAddress, wasPaced: Bool, now: Instant = .now) {
         if wasPaced { pace.recordRefusal(now: now) }
         if refusals.count >= Self.capacity { refusals.removeAll() }

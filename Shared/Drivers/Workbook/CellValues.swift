@@ -1,13 +1,14 @@
 import CarameloContract
 
-/// Converts cells into texts.
+/// Converts the stored values of cells into text, according to their types and number formats.
 struct CellValues {
     let texts: SharedStringsPart
-    /// By the number of the cell style.
+    /// The format of each cell style, by the style's index.
     let formats: [Workbook.Format]
     let countsFrom1904: Bool
 
-    /// - Parameter type: by ECMA-376, 18.18.11; nil for a number.
+    /// Converts a cell's stored value into the text of a ``Workbook/Row``.
+    /// - Parameter type: the cell's type (ECMA-376, 18.18.11); `nil` for a number.
     func text(_ text: String, type: String?, style: Int) throws(WorkbookError) -> String {
         switch type {
         case "s": return try Int(text).map { index throws(WorkbookError) in try texts.text(index) } ?? ""
@@ -15,13 +16,14 @@ struct CellValues {
         case nil, "n":
             guard let number = Double(text) else { return text }
             let format = format(text, type: type, style: style)
-            // A sum of times exceeds 1 after midnight.
+            // A time is a fraction of a day. A sum of times exceeds 1 if it passes midnight.
             if format.showsTime, (0..<2).contains(number) { return timeOfDay(number) }
             if format.isDate || format.showsTime, let date = date(number) { return date }
             // Calculated numbers may be stored as 34.000000000000004, large ones as 1.0E10.
             let whole = number.rounded()
             if abs(number - whole) < 1e-9 && abs(number) < 1e15 { return String(Int(whole)) }
-            // Java writes 1.23456785E7. Three decimals would look like a group of thousands.
+            // Expand exponents such as Java's 1.23456785E7 if possible. Pad three decimals with a zero, because they
+            // would look like a group of thousands.
             let plain = "\(number)"
             if plain.contains("e") { return text }
             return plain.split(separator: ".").last?.count == 3 ? plain + "0" : plain
@@ -41,14 +43,14 @@ struct CellValues {
         return format
     }
 
-    /// `16:35:00` for a fraction of a day.
+    /// Formats a fraction of a day as a time, such as `16:35:00`.
     private func timeOfDay(_ serial: Double) -> String {
         String(Timestamp(milliseconds: Int64((serial * 86_400).rounded()) * 1000).description.dropFirst(11).prefix(8))
     }
 
-    /// The day, and the time unless it is midnight, of a number of days since the calendar's beginning.
+    /// Formats a serial date, which counts days since the workbook's epoch. The time is omitted at midnight.
     private func date(_ serial: Double) -> String? {
-        // Up to the year 9999; numbers below 1 are times of day.
+        // The upper bound is the end of the year 9999. Numbers below 1 are times without a date.
         guard (1..<2_958_466).contains(serial) else { return nil }
         var seconds = Int((serial * 86_400).rounded())
         if countsFrom1904 {

@@ -1,6 +1,6 @@
 import CarameloCZlib
 
-/// Compresses one file of a ZIP archive in pieces, with about 256 KiB of memory.
+/// Compresses one file of a ZIP archive incrementally, with about 256 KiB of memory.
 @safe final class Deflater {
     /// zlib keeps the address of the stream, so the stream must not move.
     private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
@@ -24,7 +24,7 @@ import CarameloCZlib
         unsafe stream.deallocate()
     }
 
-    /// Appends the compressed bytes that are ready to `output`. zlib holds some back until the last piece.
+    /// Compresses a chunk, and appends the available output to `output`. zlib buffers some output until the last chunk.
     func compress(_ bytes: [UInt8], isLast: Bool = false, into output: inout [UInt8]) {
         var input = bytes
         unsafe input.withUnsafeMutableBufferPointer { input in

@@ -1,13 +1,13 @@
 import CarameloCWorkbook
 
-/// The merged cells of a worksheet. They are listed after its rows, so they take a pass of their own.
+/// Parses the merged ranges of a worksheet. They are listed after the rows, so they need a separate pass.
 final class MergesPart: XMLPart {
     private static let maxRanges = 1 << 20
 
-    /// The last row of each range of several rows, by its first cell.
+    /// The last row of each range that spans several rows, keyed by the range's first cell.
     private(set) var lastRows: [CellReference: Int] = [:]
 
-    /// Reads the merged cells of a sheet. Most sheets have none, and are only searched for the element's name.
+    /// Reads the merged ranges of a sheet. Most sheets have none, so a fast text search precedes the XML parsing.
     static func lastRows(of path: String, in archive: ZipArchive) throws(WorkbookError) -> [CellReference: Int] {
         guard try archive.open(path) else { return [:] }
         var text: [UInt8] = []
@@ -30,14 +30,14 @@ final class MergesPart: XMLPart {
     }
 }
 
-/// The place of a cell. Both numbers count from 1.
+/// The position of a cell. Columns and rows count from 1.
 struct CellReference: Hashable {
     let column: Int
     let row: Int
 }
 
 extension CellReference {
-    /// Reads a reference such as `AB12`.
+    /// Parses a reference such as `AB12`.
     init?(_ text: Substring) {
         guard let column = Self.column(text), let row = Int(text.drop(while: \.isLetter)) else { return nil }
         self.init(column: column, row: row)

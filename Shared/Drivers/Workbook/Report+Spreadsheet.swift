@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension Report {
-    /// The statistics of each period as a row, or those of each destination if the report has no periods.
+    /// The report as a table with one row per period, or one row per destination if the report has no periods.
     package func spreadsheet(title: String) -> Spreadsheet {
         guard let periods else {
             return Spreadsheet(

@@ -1,12 +1,13 @@
-/// `sharedStrings.xml`: the texts that cells refer to by number. A list of a million passengers has millions.
+/// Parses `sharedStrings.xml`, the table of strings that cells refer to by index. A list of a million passengers has
+/// millions of strings, so they are kept in a ``Spool``.
 final class SharedStringsPart: XMLPart {
     private let texts = Spool()
-    /// The end of each text in ``texts``, as eight bytes.
+    /// The end offset of each string in ``texts``, as eight little-endian bytes.
     private let ends = Spool()
-    /// The numbers of the texts of which a part is struck through.
+    /// The indices of the strings that are wholly or partly struck through.
     private(set) var struck: Set<Int> = []
 
-    /// The text with a number, from 0 on; empty where there is none.
+    /// The string at a zero-based index; empty if the index is out of range.
     func text(_ index: Int) throws(WorkbookError) -> String {
         guard (0..<ends.count / 8).contains(index) else { return "" }
         let offsets = try ends.read(max(0, index * 8 - 8)..<index * 8 + 8)

@@ -1,13 +1,13 @@
-/// A worksheet.
+/// Parses a worksheet into rows of text.
 final class SheetPart: XMLPart {
-    /// Excel's row limit, and ours for columns. Columns further right are not read.
+    /// The row limit is Excel's. The column limit is ours, and cells beyond it are ignored.
     private static let maximumRow = 1_048_576
     private static let maximumColumns = 256
 
     private let values: CellValues
-    /// The last row of each merged range, by its first cell.
+    /// The last row of each merged range, keyed by the range's first cell.
     private let merges: [CellReference: Int]
-    /// The merged ranges that have begun, by column.
+    /// The merged ranges that may extend into the current row, keyed by column. Each of their rows repeats the value.
     private var openMerges: [Int: (text: String, format: Workbook.Format, lastRow: Int)] = [:]
     private var rows: [Workbook.Row] = []
     private var row = 0
@@ -19,7 +19,7 @@ final class SheetPart: XMLPart {
     private var hasFormula = false
     private var hasStruckRun = false
     private var isHidden = false
-    /// How many rows with contents are hidden, as by a filter.
+    /// The number of non-empty rows that are hidden, for example by a filter.
     private(set) var hiddenRows = 0
 
     init(_ path: String, values: CellValues, merges: [CellReference: Int]) throws(WorkbookError) {
@@ -28,7 +28,7 @@ final class SheetPart: XMLPart {
         try super.init(path)
     }
 
-    /// The rows that have become complete, without empty ones.
+    /// Removes and returns the rows that have been parsed since the last call. Empty rows are omitted.
     func take() -> [Workbook.Row] {
         defer { rows = [] }
         return rows
@@ -70,8 +70,8 @@ final class SheetPart: XMLPart {
 
     private func endCell() throws(WorkbookError) {
         let stored = takeText()
-        // A program has written the formula, and no spreadsheet has calculated it yet. An empty text has the type
-        // `str`.
+        // A formula has no value if a program wrote it and no spreadsheet application has calculated it yet. A formula
+        // whose result is an empty string has the type `str`.
         let isMissing = stored.isEmpty && hasFormula && type != "str"
         guard !stored.isEmpty || isMissing, column <= Self.maximumColumns else { return }
         let text = isMissing ? "#CALC!" : try values.text(stored, type: type, style: style)

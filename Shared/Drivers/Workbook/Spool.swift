@@ -1,19 +1,19 @@
 import Glibc
 
-/// Bytes that are written once and then read. The first 1 MiB stays in memory, and the rest goes to an unnamed
+/// An append-only byte buffer that spills to disk. The first 1 MiB stays in memory, and the rest goes to an unnamed
 /// temporary file.
 ///
-/// Texts that occur in every row of a sheet, such as destinations, come early and so stay in memory.
+/// Strings that recur throughout a sheet, such as destinations, are appended early and therefore stay in memory.
 final class Spool {
     private static let headSize = 1 << 20
     private static let pieceSize = 16 * 1024
 
     private var head: [UInt8] = []
-    /// What is still to be written to the file.
+    /// The bytes that have not been written to the file yet.
     private var tail: [UInt8] = []
     private var file: Int32 = -1
     private var written = 0
-    /// The part of the file that was read last, and its offset.
+    /// The most recently read part of the file, and its offset.
     private var cache: [UInt8] = []
     private var cacheStart = 0
 
@@ -32,7 +32,7 @@ final class Spool {
 
     func read(_ range: Range<Int>) throws(WorkbookError) -> ArraySlice<UInt8> {
         if range.upperBound <= head.count { return head[range] }
-        // It may begin in the head and end in the file.
+        // A range may begin in memory and end in the file.
         if range.lowerBound < head.count {
             return try head[range.lowerBound...] + read(head.count..<range.upperBound)
         }

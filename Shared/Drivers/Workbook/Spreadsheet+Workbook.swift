@@ -1,6 +1,7 @@
 import CarameloContract
 
-/// The XML of an Excel workbook. The sheet is the archive's last file, so that rows can be appended.
+/// Writes a spreadsheet as the XML parts of an Excel workbook. The sheet is the archive's last file, so that rows can
+/// be appended.
 extension Spreadsheet {
     /// Writes everything up to and including the headings. The rows only determine the widths of the columns.
     func beginWorkbook(in archive: inout ZipWriter) {
@@ -60,13 +61,13 @@ extension Spreadsheet {
         ]
     }
 
-    /// Excel allows at most 31 characters, and forbids some.
+    /// The title as a valid sheet name. Excel allows at most 31 characters, and forbids some punctuation.
     private var sheetName: String {
         let name = title.map { "[]:*?/\\'".contains($0) ? " " : $0 }.prefix(31)
         return name.isEmpty ? "Sheet" : String(name).xml
     }
 
-    /// The places in `cellXfs` are the styles of ``Style``.
+    /// The style sheet. The order of the entries in `cellXfs` must match the raw values of ``Style``.
     private var styles: String {
         """
         <styleSheet xmlns="\(Self.main)"><numFmts count="1"><numFmt numFmtId="164" formatCode="yyyy\\-mm\\-dd"/></numFmts>\
@@ -112,7 +113,7 @@ extension Spreadsheet {
 }
 
 extension Spreadsheet.Cell {
-    /// About how many characters it takes.
+    /// The approximate width of the formatted cell, in characters.
     fileprivate var width: Int {
         switch self {
         case .text(let text): text.count
@@ -124,8 +125,8 @@ extension Spreadsheet.Cell {
 }
 
 extension String {
-    /// The text escaped for XML. Characters that XML can't hold become U+FFFD. In workbooks `_x0041_` means A, so the
-    /// `_` of such a text is escaped too.
+    /// The text escaped for XML. Characters that XML cannot represent become U+FFFD. A workbook reads `_x0041_` as an
+    /// escape for A, so the leading `_` of such a sequence is escaped too.
     fileprivate var xml: String {
         // A regular expression for every cell would take most of the time of a long export.
         let mayHaveCode = zip(utf8, utf8.dropFirst()).contains { $0 == UInt8(ascii: "_") && $1 == UInt8(ascii: "x") }

@@ -7,7 +7,7 @@ package struct Spreadsheet: Sendable, Equatable {
     package enum Cell: Sendable, Equatable {
         case text(String)
         case number(Int)
-        /// In hundredths.
+        /// An amount of money, in hundredths of the currency unit.
         case amount(Int)
         case day(Day)
     }
@@ -27,7 +27,7 @@ package struct Spreadsheet: Sendable, Equatable {
     /// The byte order mark at the beginning of a file, by which Excel recognises UTF-8.
     package static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
-    /// Separated values in UTF-8; see ``Format``.
+    /// Encodes rows as CSV lines in UTF-8; see ``Format``.
     static func csvLines(_ lines: [[Cell]], hasDecimalCommas: Bool) -> [UInt8] {
         let separator = hasDecimalCommas ? ";" : ","
         return lines.flatMap { line in
@@ -48,7 +48,7 @@ extension Spreadsheet.Cell {
         }
     }
 
-    /// `-1234.05`
+    /// Formats hundredths as a decimal number, such as `-1234.05`.
     package static func decimal(_ hundredths: Int) -> String {
         let (whole, rest) = hundredths.magnitude.quotientAndRemainder(dividingBy: 100)
         return "\(hundredths < 0 ? "-" : "")\(whole).\(rest < 10 ? "0" : "")\(rest)"
@@ -56,20 +56,21 @@ extension Spreadsheet.Cell {
 }
 
 extension String {
-    /// The text as a value in a CSV file, which no spreadsheet takes for a formula.
+    /// The text as a CSV field, quoted if necessary, and protected against being interpreted as a formula.
     package func csvValue(separator: UInt8 = UInt8(ascii: ",")) -> String {
         let text = withoutFormula
         let isPlain = text.utf8.allSatisfy { $0 != separator && $0 != UInt8(ascii: "\"") && $0 >= 0x20 }
         return isPlain ? text : "\"\(text.replacing("\"", with: "\"\""))\""
     }
 
-    /// With an apostrophe in front where a spreadsheet would take it for a formula; ``withoutGuard`` removes it.
+    /// The text with a leading apostrophe if a spreadsheet would otherwise interpret it as a formula. ``withoutGuard``
+    /// reverses this.
     package var withoutFormula: String { startsFormula ? "'" + self : self }
 
-    /// The text that ``withoutFormula`` was made of.
+    /// The text without the apostrophe that ``withoutFormula`` has added.
     package var withoutGuard: String { first == "'" && startsFormula ? String(dropFirst()) : self }
 
-    /// Whether it begins like a formula, behind any blanks and apostrophes.
+    /// Whether the text begins like a formula, after any spaces and apostrophes.
     private var startsFormula: Bool {
         guard let start = unicodeScalars.first(where: { $0 != "'" && $0 != " " }) else { return false }
         return "=+-@\t\r\n＝＋－＠".unicodeScalars.contains(start)

@@ -1,6 +1,7 @@
-/// Writes a table of any length in pieces, and keeps no rows. The pieces, joined in order, are the file.
+/// Streams a table as a CSV file or a workbook, without keeping its rows in memory. The caller concatenates the
+/// returned chunks to form the file.
 package struct SpreadsheetWriter {
-    /// A table has more rows than Excel can open.
+    /// The error for a workbook that would have more rows than Excel can open.
     package struct TooManyRows: Error {}
 
     /// The number of rows that Excel allows below the headings.
@@ -14,7 +15,6 @@ package struct SpreadsheetWriter {
     private var archive = ZipWriter()
     private var hasBegun = false
 
-    /// A table without rows.
     package init(title: String, headings: [String], format: Spreadsheet.Format) {
         self.title = title
         self.headings = headings
@@ -22,13 +22,13 @@ package struct SpreadsheetWriter {
     }
 
     /// Adds rows. The first rows determine the widths of a workbook's columns.
-    /// - Returns: the next piece of the file, which may be empty.
+    /// - Returns: the next chunk of the file, which may be empty.
     package mutating func add(_ rows: [[Spreadsheet.Cell]]) throws(TooManyRows) -> [UInt8] {
         if format == .workbook, rowCount + rows.count > Self.maxWorkbookRows { throw TooManyRows() }
         return rows.isEmpty ? [] : write(rows)
     }
 
-    /// The last piece of the file.
+    /// Ends the table, and returns the last chunk of the file.
     package mutating func finish() -> [UInt8] {
         let beginning = write([])
         guard format == .workbook else { return beginning }
@@ -54,12 +54,13 @@ package struct SpreadsheetWriter {
 
 extension Spreadsheet {
     package enum Format: Sendable, Equatable {
-        /// Separated values in UTF-8.
+        /// CSV in UTF-8.
         /// - Parameters:
-        ///   - hasDecimalCommas: whether the readers write 1,5, as in Colombia. Their spreadsheets expect semicolons.
+        ///   - hasDecimalCommas: whether amounts have a decimal comma, as in Colombia. Spreadsheets in such locales
+        ///     expect semicolons as separators.
         ///   - hasByteOrderMark: whether the file begins with ``Spreadsheet/byteOrderMark``.
         case csv(hasDecimalCommas: Bool = false, hasByteOrderMark: Bool = true)
-        /// An Excel workbook (.xlsx) of one sheet, whose first row stays in view.
+        /// An Excel workbook (.xlsx) with one sheet, whose heading row is frozen.
         case workbook
     }
 

@@ -1,4 +1,4 @@
-/// `styles.xml`: what each cell style says about its cells.
+/// Parses `styles.xml` into the format of each cell style.
 final class StylesPart: XMLPart {
     private(set) var formats: [Workbook.Format] = []
     private var customFormats: [Int: Workbook.Format] = [:]
@@ -32,6 +32,6 @@ final class StylesPart: XMLPart {
 }
 
 extension XMLAttributes {
-    /// Whether a property such as `<strike/>` is set. It is unless its value says no.
+    /// Whether a Boolean property such as `<strike/>` is set, which is the case unless its `val` is `0` or `false`.
     var isOn: Bool { !["0", "false"].contains(self["val"]) }
 }

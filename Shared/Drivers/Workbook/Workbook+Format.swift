@@ -1,15 +1,16 @@
 extension Workbook {
-    /// What a spreadsheet shows of a cell besides its value.
+    /// The aspects of a cell's formatting that affect the meaning of its value.
     package struct Format: Sendable, Equatable {
         /// Whether the value is a number that is shown as a date.
         package var isDate = false
-        /// Whether a time of day is shown. The value of a date omits the time at midnight.
+        /// Whether the format shows a time of day. The cell's text does not always reveal this, because it omits
+        /// midnight.
         package var showsTime = false
-        /// What is shown beside a number, such as `%`, `€` or `USD`.
+        /// The unit that is shown beside a number, such as `%`, `€` or `USD`.
         package var unit = ""
         /// Whether the text, or a part of it, is struck through.
         package var isStruck = false
-        /// Whether the cell is merged with the one above, whose value it has.
+        /// Whether the cell is merged with the cell above, and repeats that cell's value.
         package var isMerged = false
 
         package init() {}
@@ -17,7 +18,7 @@ extension Workbook {
 }
 
 extension Workbook.Format {
-    /// A built-in number format (ECMA-376, 18.8.30), with those of East Asian languages.
+    /// Interprets a built-in number format (ECMA-376, 18.8.30), including the East Asian date formats.
     init(builtIn id: Int) {
         self.init()
         isDate = [14...17, 22...22, 27...36, 50...58].contains { $0.contains(id) }
@@ -25,16 +26,17 @@ extension Workbook.Format {
         if id == 9 || id == 10 { unit = "%" }
     }
 
-    /// A number format such as `#,##0.00 [$€-407]`. It is a date if it has a day or a year; hours alone are none.
+    /// Interprets a custom number format such as `#,##0.00 [$€-407]`. A format counts as a date only if it shows a day
+    /// or a year.
     init(code: String) {
         self.init()
-        // Excel's limit. The time of the regular expression can grow with the square of the length.
+        // Apply Excel's length limit, because the regular expression can take quadratic time.
         let code = code.prefix(255)
         var rest = code
-        // Beside the digits of a number, a letter is text even without quotes, as in `0.00 zł`.
+        // In a format with digit placeholders, a letter is literal text even without quotes, as in `0.00 zł`.
         let bare = code.replacing(/"[^"]*"|\[[^\]]*\]|[\\*_]./, with: "").prefix { $0 != ";" }
         let isNumber = bare.contains { "0#?".contains($0) } && !bare.contains(":")
-        // The sections after the first are for negative numbers, zero and texts.
+        // Read only the first section. The other sections format negative numbers, zero and text.
         while let character = rest.popFirst(), character != ";" {
             switch character {
             case "\"":
@@ -48,7 +50,7 @@ extension Workbook.Format {
             case "\\":
                 unit += rest.prefix(1)
                 rest = rest.dropFirst()
-            // The next character only fills space.
+            // The next character is only padding.
             case "*", "_": rest = rest.dropFirst()
             case _ where character.lowercased() == "e" && (rest.first == "+" || rest.first == "-"): break
             case _ where isNumber && character.isLetter: unit.append(character)

@@ -1,13 +1,15 @@
 /// Reads the sheets of an Excel workbook (.xlsx, ECMA-376) row by row, as texts with their formats.
 ///
-/// It streams the file, and spills shared texts to a temporary file, so that memory does not grow with the workbook.
+/// The reader streams the file and spills shared strings to a temporary file, so that its memory use does not grow with
+/// the workbook.
 package final class Workbook {
     /// A row that is not empty.
     package struct Row: Sendable, Equatable {
-        /// Its number in the sheet, from 1 on.
+        /// The row's number in the sheet, counted from 1.
         package let number: Int
-        /// The cells from column A on. Numbers have a decimal point and no needless zeros, dates are `2026-11-21` or
-        /// `2026-11-21 10:00:00`, booleans `TRUE` or `FALSE`, and errors such as `#N/A`.
+        /// The cells as text, starting with column A. Numbers have a decimal point, dates look like `2026-11-21` or
+        /// `2026-11-21 10:00:00`, Booleans are `TRUE` or `FALSE`, and errors look like `#N/A`. A fraction has no
+        /// trailing zeros, except that three decimals are padded to four.
         package let cells: [String]
         /// The formats of the cells that are not plain, by their index in ``cells``.
         package let formats: [Int: Format]
@@ -19,21 +21,21 @@ package final class Workbook {
     package let visibleSheets: [String]
     package let hiddenSheets: [String]
     private let archive: ZipArchive
-    /// The file of each sheet, by its name.
+    /// The path of each sheet in the archive, keyed by the sheet's name.
     private var paths: [String: String] = [:]
     private let values: CellValues
     private var rows: SheetPart?
 
-    /// How much of the sheet was read, from 0 to 1.
+    /// The fraction of the current sheet that has been read, from 0 to 1.
     package var share: Double { archive.share }
 
-    /// How many of the rows so far are hidden, as by a filter.
+    /// The number of hidden rows, such as filtered rows, among the rows read so far.
     package var hiddenRows: Int { rows?.hiddenRows ?? 0 }
 
-    /// Opens a sheet.
+    /// Opens a workbook and selects a sheet.
     /// - Parameters:
-    ///   - path: the file.
-    ///   - sheet: its name; nil for the first visible one.
+    ///   - path: the path of the .xlsx file.
+    ///   - sheet: the sheet's name; `nil` for the first visible sheet.
     package init(path: String, sheet name: String? = nil) throws(WorkbookError) {
         archive = try ZipArchive(path: path)
         let package = try Relationships("_rels/.rels")
@@ -60,7 +62,7 @@ package final class Workbook {
         try open(first)
     }
 
-    /// Goes to the first row of a sheet.
+    /// Selects a sheet, so that ``next()`` starts at its first row.
     package func open(_ name: String) throws(WorkbookError) {
         guard visibleSheets.contains(name) || hiddenSheets.contains(name) else {
             let names = visibleSheets.map { "'\($0)'" }.joined(separator: ", ")
@@ -73,7 +75,7 @@ package final class Workbook {
         sheet = name
     }
 
-    /// The next rows; none at the end.
+    /// Returns the next batch of rows; empty at the end of the sheet.
     package func next() throws(WorkbookError) -> [Row] {
         while let rows, !rows.isDone {
             let piece = try archive.next()
@@ -90,7 +92,7 @@ package final class Workbook {
 package struct WorkbookError: Error, Equatable {
     /// What is wrong and what to do, for the user.
     package let message: String
-    /// Whether the cause is this machine, and not the file.
+    /// Whether the cause lies with this machine, such as a full disk, rather than with the file.
     package let isLocal: Bool
 
     init(_ message: String, isLocal: Bool = false) {

@@ -1,7 +1,8 @@
 import CarameloCWorkbook
 import Glibc
 
-/// An XML file of a workbook, read while it is unpacked. Subclasses take from it what they need.
+/// A streaming parser for one XML file (a *part*) of a workbook. Subclasses override `start` and `end` to extract the
+/// data that they need.
 ///
 /// Document type declarations are refused: no spreadsheet writes them, and their entities can expand to any size.
 /// Expat's memory is limited (`shim.h`).
@@ -13,13 +14,13 @@ import Glibc
     private let name: String
     private var failure: WorkbookError?
     private var isInText = false
-    /// Whether the parser is inside the pronunciation of an East Asian text, which is not part of the text.
+    /// Whether the parser is inside the phonetic annotation of an East Asian string, which is not part of the text.
     private var isPhonetic = false
-    /// Whether the cell has had an inline text. A value after it is not part of the text.
+    /// Whether the current cell has an inline string. A `v` element after such a string is ignored.
     private var hasInlineText = false
     /// The text of `t` and `v` elements since the last ``takeText()``.
     private var text: [UInt8] = []
-    /// Set by a subclass when it needs no more.
+    /// Set by a subclass when the rest of the part need not be parsed.
     final var isDone = false
 
     init(_ name: String) throws(WorkbookError) {
@@ -49,12 +50,12 @@ import Glibc
 
     deinit { unsafe XML_ParserFree(parser) }
 
-    /// An element begins.
+    /// Called at the start tag of each element.
     func start(_ name: String, _ attributes: XMLAttributes) throws(WorkbookError) {}
-    /// An element ends.
+    /// Called at the end tag of each element.
     func end(_ name: String) throws(WorkbookError) {}
 
-    /// Reads a piece; an empty one is the end.
+    /// Parses the next chunk. An empty chunk marks the end of the part.
     final func read(_ piece: [UInt8]) throws(WorkbookError) {
         let status = unsafe piece.withUnsafeBytes { bytes in
             unsafe XML_Parse(parser, bytes.baseAddress, Int32(bytes.count), piece.isEmpty ? 1 : 0)
@@ -63,8 +64,8 @@ import Glibc
         if status == XML_STATUS_ERROR { throw .damaged(name) }
     }
 
-    /// Reads all of a file, if there is one.
-    /// - Parameter limit: the maximum number of bytes that it may unpack to.
+    /// Parses the part until its end or until `isDone` is set. Does nothing if the archive lacks the part.
+    /// - Parameter limit: the part's maximum uncompressed size in bytes.
     final func read(from archive: ZipArchive, upTo limit: Int = 16 << 20) throws(WorkbookError) {
         guard try archive.open(name) else { return }
         var size = 0
@@ -77,7 +78,7 @@ import Glibc
         } while !isDone
     }
 
-    /// Returns the text and removes it.
+    /// Returns the collected text and clears it.
     final func takeText() -> String {
         defer { text.removeAll(keepingCapacity: true) }
         return String(decoding: text, as: UTF8.self)
@@ -101,7 +102,8 @@ import Glibc
         if isInText, text.count + bytes.count <= Self.maxTextSize { unsafe text.append(contentsOf: bytes) }
     }
 
-    /// Makes ``read(_:)`` throw: an error can't pass through Expat.
+    /// Stops the parser and stores the error for ``read(_:)`` to throw, because an error cannot propagate through
+    /// Expat.
     private func stop(_ error: WorkbookError) {
         failure = failure ?? error
         unsafe XML_StopParser(parser, 0)
@@ -112,7 +114,7 @@ import Glibc
     }
 }
 
-/// The attributes of the element that begins. They are gone when the call returns.
+/// The attributes of a start tag. They are valid only during the call that receives them.
 @safe struct XMLAttributes {
     private let list: UnsafeMutablePointer<UnsafePointer<CChar>?>
 
@@ -128,7 +130,7 @@ import Glibc
         return nil
     }
 
-    /// A name without its prefix: some programs write `x:row`.
+    /// Strips the namespace prefix from a name, because some programs write `x:row` instead of `row`.
     static func local(_ name: UnsafePointer<CChar>) -> String {
         unsafe String(cString: strchr(name, 0x3A).map { unsafe UnsafePointer($0) + 1 } ?? name)
     }

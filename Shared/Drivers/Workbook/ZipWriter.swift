@@ -1,7 +1,8 @@
-/// Writes a ZIP archive in pieces. minizip only writes files, and a service may have no writable folder.
+/// Writes a ZIP archive in chunks, in memory. minizip is not used, because it writes only to files, and a service may
+/// have no writable folder.
 ///
-/// The checksum and the sizes of a file follow its content, so no byte is revised after it has been taken. Files and
-/// the archive must be smaller than 4 GiB.
+/// Each file's checksum and sizes follow its content, so bytes that ``take()`` has returned never need to change. Each
+/// file and the whole archive must be smaller than 4 GiB.
 struct ZipWriter {
     private struct OpenFile {
         let name: String
@@ -15,7 +16,8 @@ struct ZipWriter {
     private var directory: [UInt8] = []
     private var fileCount = 0
 
-    /// Version 2.0, a name in UTF-8 and a trailing data descriptor, deflated, 1980-01-01.
+    /// The header fields that all files share: ZIP version 2.0, the flags for UTF-8 names and a trailing data
+    /// descriptor, the method deflate, and the modification date 1980-01-01.
     private static let properties = shorts(20, 0x0808, 8, 0, 0x21)
 
     /// Ends the current file, and begins another file.
@@ -57,12 +59,12 @@ struct ZipWriter {
         fileCount += 1
     }
 
-    /// Numbers of two bytes each, the lowest byte first.
+    /// Encodes 16-bit little-endian numbers.
     private static func shorts(_ numbers: Int...) -> [UInt8] {
         numbers.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8(truncatingIfNeeded: $0 >> 8)] }
     }
 
-    /// Numbers of four bytes each.
+    /// Encodes 32-bit little-endian numbers.
     private static func longs(_ numbers: Int...) -> [UInt8] {
         numbers.flatMap { shorts($0, $0 >> 16) }
     }

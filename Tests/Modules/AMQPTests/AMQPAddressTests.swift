@@ -4,7 +4,7 @@ import Testing
 @Suite("AMQP URLs")
 struct AMQPAddressTests {
     @Test(
-        "say where to connect",
+        "are parsed into host, port, user and vhost",
         arguments: [
             ("amqp://h", "h", 5672, "guest", "/"), ("amqp://h/", "h", 5672, "guest", "/"),
             ("amqp://u:p@h:1/v", "h", 1, "u", "v"), ("amqps://h/%2F", "h", 5671, "guest", "/"),
@@ -21,7 +21,7 @@ struct AMQPAddressTests {
     }
 
     @Test(
-        "are refused without telling the password",
+        "that are invalid are refused without revealing the password",
         arguments: [
             "", "h", "http://h", "amqp://", "amqp://u:secret@", "amqp://u:secret@h:0", "amqp://u:secret@h:x",
             "amqp://u:sec%zzret@h", "amqp://h/%ff", "amqp://a,", "amqp://h?heartbeat=1", "amqp://u:secret@[::1",

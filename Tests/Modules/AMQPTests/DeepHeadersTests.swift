@@ -3,9 +3,9 @@ import Testing
 
 @testable import CarameloAMQP
 
-@Suite("Headers nested deep")
+@Suite("Deeply nested headers")
 struct DeepHeadersTests {
-    /// A table with one entry, `h`, of lists that contain each other, `depth` in all, the innermost empty.
+    /// Encodes a table whose only entry, `h`, consists of `depth` nested lists. The innermost list is empty.
     private func table(depth: Int) -> [UInt8] {
         func size(_ count: Int) -> [UInt8] { withUnsafeBytes(of: UInt32(count).bigEndian) { Array($0) } }
         let lists = (0..<depth).reduce([]) { inner, _ in [UInt8(ascii: "A")] + size(inner.count) + inner }
@@ -31,7 +31,7 @@ struct DeepHeadersTests {
     }
 
     @Test(
-        "are read as they are up to a depth of 100, and what is deeper as bytes",
+        "are preserved up to a depth of 100, and read as bytes beyond that depth",
         arguments: [1, 50, 99, 100, 101, 1_000, 25_000])
     func deep(_ nested: Int) throws {
         let header = try #require(read(table(depth: nested)))["h"]
@@ -44,7 +44,7 @@ struct DeepHeadersTests {
     @Test("are readable with Debian's library, so a service reports nothing at its start")
     func startupCheck() { #expect(DeepHeaders.areReadable) }
 
-    @Test("that are cut short are refused")
+    @Test("that are truncated are refused")
     func cut() {
         let whole = table(depth: 300)
         for length in [0, 3, 4, 100, whole.count - 1] { #expect(read(Array(whole.prefix(length))) == nil) }

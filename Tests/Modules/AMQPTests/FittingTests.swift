@@ -12,7 +12,7 @@ struct FittingTests {
         #expect(message.messageID == String(repeating: "é", count: 127))
     }
 
-    @Test("stay whole if they came as 255 bytes that are no UTF-8")
+    @Test("are not shortened if they arrived as 255 bytes of invalid UTF-8")
     func invalid() {
         let id = [UInt8](repeating: 0xFF, count: 255).withUnsafeBytes(WireText.text)
         var message = AMQPMessage()

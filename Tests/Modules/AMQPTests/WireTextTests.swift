@@ -2,10 +2,10 @@ import Testing
 
 @testable import CarameloAMQP
 
-@Suite("Texts on the wire")
+@Suite("AMQP strings")
 struct WireTextTests {
     @Test(
-        "go out again as they came in, text or not",
+        "are sent as the bytes that were received, even if these are invalid UTF-8",
         arguments: [
             Array("plain".utf8), Array("San Andrés 日本 😀 \u{10FFFF}".utf8), [0xff], Array(repeating: 0xff, count: 255),
             [0x61, 0xc3], [0xc3, 0x28, 0x61], [0xe2, 0x82], [0xf0, 0x9f, 0x98], [0xed, 0xa0, 0x80],
@@ -17,7 +17,7 @@ struct WireTextTests {
         #expect(WireText.bytes(text) ?? Array(text.utf8) == bytes)
     }
 
-    @Test("are what they say")
+    @Test("keep valid UTF-8, and escape invalid bytes as private-use code points")
     func text() {
         let bytes = Array("a\u{301} 😀".utf8) + [0xfe]
         #expect(unsafe bytes.withUnsafeBytes { unsafe WireText.text($0) } == "a\u{301} 😀\u{10FFFE}")

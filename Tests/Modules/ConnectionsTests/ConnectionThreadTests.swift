@@ -25,7 +25,7 @@ struct ConnectionThreadTests {
         thread.stop()
         for end in ends { close(end) }
         #expect(calls.count.load(ordering: .relaxed) >= 3)
-        // The first call may come at once; the others keep the interval.
+        // The first call may come at once, but later calls must respect the interval.
         #expect(.now - start >= .milliseconds(500))
     }
 }

@@ -6,11 +6,11 @@ import Testing
 @testable import CarameloRedis
 @testable import CarameloSMTP
 
-/// The same rules for the URLs of all servers.
+/// The URLs of all servers follow the same rules for passwords.
 @Suite("Passwords in URLs")
 struct PasswordTests {
     @Test(
-        "are read as they are where there is one way to read them", arguments: ["a b", "a@b", "a:b", "[a]", "@:[ ]@"])
+        "need no escaping if the URL is unambiguous", arguments: ["a b", "a@b", "a:b", "[a]", "@:[ ]@"])
     func plain(_ password: String) throws {
         for address in try AMQPAddress.list("amqp://u:\(password)@h/v, amqps://u:\(password)@h:1/v\n") {
             #expect((address.user, address.password, address.host, address.vhost) == ("u", password, "h", "v"))
@@ -19,7 +19,7 @@ struct PasswordTests {
         #expect((redis.password, redis.description) == (password, "h:1/2"))
         let smtp = try SMTPServer(url: "smtp://u:\(password)@h?starttls=required\n")
         #expect((smtp.password, smtp.description) == (password, "h:25"))
-        // For libpq they are escaped.
+        // The password is percent-encoded for libpq.
         let postgres = try PostgresURL("postgres://u:\(password)@h:1,i/d?user=a@b\n")
         let encoded = [" ": "%20", "@": "%40", ":": "%3A", "[": "%5B", "]": "%5D"]
         let expected = password.map { encoded[String($0)] ?? String($0) }.joined()
@@ -27,7 +27,7 @@ struct PasswordTests {
     }
 
     @Test(
-        "are refused where a character could end the host, which is named",
+        "with an unescaped slash are refused, and the error explains the escape",
         arguments: [
             ("secret/12", "a / in user or password is written as %2F"), ("12/secret", "a / in user or password"),
             ("12/se?cret", "a / in user or password is written as %2F, a ? as %3F"),
@@ -41,7 +41,7 @@ struct PasswordTests {
         }
     }
 
-    @Test("in which # or ? stand are refused, but for PostgreSQL, whose library has always read them")
+    @Test("with # or ? are refused, except for PostgreSQL, because libpq accepts them")
     func marks() throws {
         for (mark, code) in [("#", "%23"), ("?", "%3F")] {
             for password in ["se\(mark)cret", "12\(mark)secret"] {
@@ -54,7 +54,7 @@ struct PasswordTests {
         }
     }
 
-    @Test("have their commas escaped where commas separate nodes")
+    @Test("need escaped commas only if commas separate the nodes' URLs")
     func comma() throws {
         for url in ["amqp://u:se,cret@h", "amqp://u:12,secret@h", "amqp://a,b"] {
             let error = #expect(throws: AMQPAddress.Invalid.self) { try AMQPAddress.list(url) }
@@ -65,7 +65,7 @@ struct PasswordTests {
     }
 
     @Test(
-        "leave an @ to the vhost or database where the host is certain",
+        "do not conflict with an @ in the vhost or database if the host is unambiguous",
         arguments: [
             "u:p@127.0.0.1/a@b", "u:p@[::1]:7/a@b", "localhost:7/a@b", "host/a@b", "u@host/a@b", "u:p@host:PORT/a@b",
         ])
@@ -74,7 +74,7 @@ struct PasswordTests {
         #expect(PostgresConnection.problem(inURL: "postgres://" + rest.replacing("PORT", with: "5432")) == nil)
     }
 
-    /// What is said of a password by each kind of URL that refuses it.
+    /// The error message of each kind of URL that rejects the password.
     private func errors(_ password: String, at host: String) -> [String] {
         let login = "u:\(password)@\(host)"
         let attempts: [() throws -> Void] = [

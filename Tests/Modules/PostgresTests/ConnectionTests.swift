@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Connection", .enabled(if: serverURL != nil, serverIsMissing))
 struct ConnectionTests {
-    @Test("A connection that its own statement ends is replaced on the next use, prepared statements included")
+    @Test("A connection that ends during a statement is reopened, and prepares its statements again")
     func terminatedBySelf() async throws {
         let db = connect()
         let sql = "SELECT $1::int + 1"
@@ -18,7 +18,7 @@ struct ConnectionTests {
         #expect(try await db.process() != process)
     }
 
-    @Test("A connection that ended while it was idle is replaced unnoticed")
+    @Test("A connection that ended while it was idle is replaced without an error")
     func terminatedWhileIdle() async throws {
         let db = connect()
         let process = try await db.process()
@@ -60,7 +60,7 @@ struct ConnectionTests {
         }
     }
 
-    @Test("The server ends a statement that takes too long, and the connection goes on")
+    @Test("The server cancels a statement that takes too long, and the connection stays usable")
     func serverTimeout() async throws {
         let db = connect(statementLimit: .seconds(1))
         let process = try await db.process()
@@ -70,7 +70,7 @@ struct ConnectionTests {
         #expect(try await db.process() == process)
     }
 
-    @Test("A silent server's statement fails, and the next one opens a new connection")
+    @Test("A statement without a response times out, and the next statement opens a new connection")
     func clientTimeout() async throws {
         let db = connect(statementLimit: .seconds(1))
         let process = try await db.process()
@@ -81,7 +81,7 @@ struct ConnectionTests {
     }
 
     @Test(
-        "A refused login or database is a server that is away",
+        "A refused login or database counts as an unavailable server",
         arguments: ["user=nobody_here", "dbname=nothing_here"])
     func refused(_ option: String) async throws {
         let error = await #expect(throws: PostgresError.self) { try await connect(option).process() }
@@ -90,7 +90,7 @@ struct ConnectionTests {
         #expect(error?.message.contains("does not exist") == true)
     }
 
-    @Test("COPY is refused, and the connection goes on")
+    @Test("COPY is refused, and later statements still work")
     func copy() async throws {
         let db = connect()
         let error = await #expect(throws: PostgresError.self) {
@@ -100,7 +100,7 @@ struct ConnectionTests {
         #expect(try await db.number("SELECT 1") == 1)
     }
 
-    @Test("The session speaks UTF-8, ISO dates and UTC, and has its name")
+    @Test("The session uses UTF-8, ISO dates, UTC, the application name and the statement timeout")
     func session() async throws {
         let row = try #require(
             try await connect(statementLimit: .seconds(30)).query(
@@ -115,7 +115,7 @@ struct ConnectionTests {
         #expect(try row.string(3) == "25s")
     }
 
-    @Test("A script stops at its first error and undoes what it did")
+    @Test("A script stops at its first error and is rolled back")
     func script() async throws {
         let db = connect()
         let error = await #expect(throws: PostgresError.self) {

@@ -5,7 +5,7 @@ import Testing
 @Suite("Several hosts")
 struct HostsTests {
     /// Searches the hosts of a URL.
-    /// - Returns: the hosts that were tried, the primary last.
+    /// - Returns: the hosts that were tried, in order. The search stops at `primary`.
     private func tried(_ url: String, primary: String? = nil) throws -> [String] {
         var tried: [String] = []
         _ = try? PostgresHosts(PostgresURL(url)).first { host throws(PostgresError) in
@@ -27,7 +27,7 @@ struct HostsTests {
     }
 
     @Test(
-        "libpq gets the URL whole if it has one host, or chooses in another way",
+        "libpq chooses the host if the URL has only one host or selects another strategy",
         arguments: [
             "postgres://a/d", "postgres:///d", "postgres://a,b/d?target_session_attrs=any",
             "postgres://a,b/d?hostaddr=127.0.0.1,127.0.0.2", "postgres:///d?host=a,b&port=1,2,3",
@@ -36,7 +36,7 @@ struct HostsTests {
         #expect(try tried(url) == [""])
     }
 
-    @Test("A lost first host is waited for only once, and is found when it is the primary again")
+    @Test("The search starts at the last primary, and finds the first host when that is the primary again")
     func remembered() throws {
         let url = "postgres://a:1,b:2,c:3/remembered"
         #expect(try tried(url, primary: "b:2") == ["a:1", "b:2"])

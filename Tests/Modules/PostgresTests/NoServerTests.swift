@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Without a server")
 struct NoServerTests {
-    @Test("A refused connection is a server that is away")
+    @Test("A refused connection counts as an unavailable server")
     func nobodyListens() async throws {
         let db = PostgresConnection(url: "postgres://127.0.0.1:1/none", applicationName: "tests")
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT 1") }
@@ -13,7 +13,7 @@ struct NoServerTests {
         #expect(error?.isUnavailable == true)
     }
 
-    @Test("A server that accepts and says nothing is given up")
+    @Test("A server that accepts the connection but never responds causes a timeout")
     func silent() async throws {
         let listener = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { _ = Glibc.close(listener) }
@@ -35,7 +35,7 @@ struct NoServerTests {
     }
 
     @Test(
-        "SQLSTATEs of a server that is away",
+        "These SQLSTATEs mean that the server is unavailable",
         arguments: [
             "08006", "28P01", "3D000", "42501", "53300", "55P03", "57P01", "57P03", "57P05", "58030", "25006", "25P03",
             "25P04",
@@ -44,7 +44,9 @@ struct NoServerTests {
         #expect(PostgresError(.server(sqlState: state), "").isUnavailable)
     }
 
-    @Test("SQLSTATEs of a wrong statement", arguments: ["22P02", "23505", "42601", "40001", "25P02", "55000", "P0001"])
+    @Test(
+        "These SQLSTATEs mean that only the statement has failed",
+        arguments: ["22P02", "23505", "42601", "40001", "25P02", "55000", "P0001"])
     func notUnavailable(_ state: String) {
         #expect(!PostgresError(.server(sqlState: state), "").isUnavailable)
     }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Pool", .enabled(if: serverURL != nil, serverIsMissing))
 struct PoolTests {
-    /// What the borrowers saw.
+    /// What the borrowers have observed: their current and peak number, their connections, and their order.
     private final class Record: Sendable {
         let state = Mutex((now: 0, peak: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
     }
@@ -16,7 +16,7 @@ struct PoolTests {
         PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout)
     }
 
-    @Test("No more connections than its size, and the same ones again")
+    @Test("The pool reuses its connections and never exceeds its size")
     func limit() async throws {
         let pool = pool(size: 3)
         let lent = Record()
@@ -82,7 +82,7 @@ struct PoolTests {
         #expect(record.state.withLock(\.order) == [0, 1, 2, 3, 4, 5])
     }
 
-    @Test("What the body throws comes out, and the connection goes back")
+    @Test("An error of the body is rethrown, and the connection returns to the pool")
     func throwing() async throws {
         struct Oops: Error {}
         let pool = pool(size: 1)
@@ -90,7 +90,7 @@ struct PoolTests {
         #expect(try await pool.with { _ in 1 } == 1)
     }
 
-    @Test("A cancelled task stops waiting, and takes no connection with it")
+    @Test("A cancelled task stops waiting, and leaks no connection")
     func cancellation() async throws {
         let pool = pool(size: 1)
         try await pool.with { _ in
@@ -107,7 +107,7 @@ struct PoolTests {
         #expect(try await pool.with { _ in 1 } == 1)
     }
 
-    @Test("The wait for a connection ends")
+    @Test("The wait for a connection times out")
     func waitTimeout() async throws {
         let pool = pool(size: 1, waitTimeout: .milliseconds(100))
         try await pool.with { _ in
@@ -139,7 +139,7 @@ struct PoolTests {
         }
     }
 
-    @Test("Transactions side by side")
+    @Test("Concurrent transactions all take effect")
     func transactions() async throws {
         try await withAccounts { table in
             let pool = pool(size: 3)

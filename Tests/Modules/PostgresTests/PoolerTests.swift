@@ -19,7 +19,8 @@ struct PoolerTests {
                 for (number, client) in clients.enumerated() {
                     group.addTask {
                         for round in 1...50 {
-                            // The first statement of each is another.
+                            // Each client's first statement differs, so prepared statements with the same name would
+                            // clash.
                             let sum = try await client.number("SELECT $1::int + \(number)", [.int(round)])
                             #expect(sum == round + number)
                             try await client.transaction { db throws(PostgresError) in
@@ -49,7 +50,7 @@ struct PoolerTests {
         withExtendedLifetime(pooler) {}
     }
 
-    @Test("Sessions are left to others as they were, and transactions have their time limits")
+    @Test("Shared sessions keep their settings, and transactions still have timeouts")
     func settings() async throws {
         let pooler = try await Pooler(mode: "transaction")
         let db = connect(pooler)

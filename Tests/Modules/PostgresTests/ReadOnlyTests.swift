@@ -3,10 +3,10 @@ import Testing
 
 @testable import CarameloPostgres
 
-/// Servers that let nobody write, as standbys do, or primaries whose disk is full.
+/// Servers that refuse writes, such as standbys and primaries with a full disk.
 @Suite("Read-only servers", .enabled(if: serverURL != nil, serverIsMissing))
 struct ReadOnlyTests {
-    /// A database of the test's own.
+    /// Runs `body` with a temporary database.
     private func withDatabase(_ body: (_ name: String, _ url: String) async throws -> Void) async throws {
         let name = "test_\(UInt64.random(in: 1...UInt64.max))"
         _ = try await connect().query("CREATE DATABASE \(name)")
@@ -56,11 +56,11 @@ struct ReadOnlyTests {
         }
     }
 
-    @Test("Of several hosts the one that can be written to is found")
+    @Test("The writable server is found among several hosts")
     func several() async throws {
         try await withDatabase { name, _ in
             let port = TestEnvironment.shared.postgresPort
-            // Nobody listens at the first.
+            // Nothing listens on the first port.
             let url = "postgres://postgres@127.0.0.1:1,127.0.0.1:\(port)/\(name)"
             let process = try await PostgresConnection(url: url, applicationName: "tests").process()
             #expect(process > 0)
@@ -68,7 +68,7 @@ struct ReadOnlyTests {
     }
 
     @Test(
-        "A pooler that still tells of a writable server is refused",
+        "A demoted server is refused although its pooler still reports it as writable",
         .enabled(if: Pooler.isThere, "\(Pooler.hint)"))
     func demotedBehindPooler() async throws {
         try await withDatabase { name, _ in
@@ -92,7 +92,8 @@ struct ReadOnlyTests {
     }
 
     @Test(
-        "A pooler that still tells of a read-only server is asked again", .enabled(if: Pooler.isThere, "\(Pooler.hint)")
+        "A promoted server is used although its pooler still reports it as read-only",
+        .enabled(if: Pooler.isThere, "\(Pooler.hint)")
     )
     func outdatedPooler() async throws {
         try await withDatabase { name, _ in
@@ -101,7 +102,7 @@ struct ReadOnlyTests {
             let db = PostgresConnection(url: pooler.databaseURL(name), applicationName: "tests")
             await #expect(throws: PostgresError.self) { try await db.process() }
             try await setReadOnly("off", name)
-            // Its sessions of before go by themselves within an hour.
+            // End the pooler's old sessions, which would otherwise last for up to an hour.
             _ = try await connect().query(
                 "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = $1", [.text(name)])
             try await eventually("it can be written to") {

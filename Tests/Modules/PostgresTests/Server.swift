@@ -5,13 +5,13 @@ import Testing
 
 @testable import CarameloPostgres
 
-/// The PostgreSQL server of the tests, `nil` where none is given.
+/// The URL of the tests' PostgreSQL server; `nil` if none is configured.
 let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("DATABASE_URL") : nil
 
 /// Shown for the suites that are skipped without a server.
 let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
-/// A connection of the test's own.
+/// Creates a new connection. `option` is appended to the URL's query.
 func connect(_ option: String = "", statementLimit: Duration = .hang) -> PostgresConnection {
     var url = serverURL ?? ""
     if !option.isEmpty { url += (url.contains("?") ? "&" : "?") + option }
@@ -19,7 +19,7 @@ func connect(_ option: String = "", statementLimit: Duration = .hang) -> Postgre
         url: url, applicationName: "tests", statementLimit: statementLimit, connectSeconds: 60)
 }
 
-/// A schema of the test's own with a table `account (id int primary key, balance int)` of two rows.
+/// Runs `body` with a temporary table `account (id, balance)`, which has two rows with a balance of 100.
 func withAccounts(_ body: (_ table: String) async throws -> Void) async throws {
     let schema = "test_\(UInt64.random(in: 1...UInt64.max))"
     let db = connect()
@@ -35,7 +35,7 @@ func withAccounts(_ body: (_ table: String) async throws -> Void) async throws {
     try result.get()
 }
 
-/// How often something happened.
+/// A thread-safe counter.
 final class Counter: Sendable {
     private let counted = Mutex(0)
     var value: Int { counted.withLock(\.self) }
@@ -49,6 +49,6 @@ extension PostgresConnection {
         return try row.int(0)
     }
 
-    /// The server's process for this connection.
+    /// The process id of this connection's backend.
     func process() throws(PostgresError) -> Int { try number("SELECT pg_backend_pid()") }
 }

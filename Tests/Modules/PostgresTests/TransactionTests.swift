@@ -35,7 +35,7 @@ struct TransactionTests {
         #expect(try await db.number("SELECT count(*) FROM notes") == 2)
     }
 
-    @Test("A queued statement that fails undoes its transaction, and the connection goes on", arguments: [true, false])
+    @Test("A failed queued statement causes a rollback, and the connection stays usable", arguments: [true, false])
     func queuedFailure(isExplicit: Bool) async throws {
         let db = connect()
         try await db.execute(script: "CREATE TEMPORARY TABLE notes (id int PRIMARY KEY)")
@@ -65,7 +65,7 @@ struct TransactionTests {
         await holder.close()
     }
 
-    @Test("What throws undoes everything, and the connection goes on")
+    @Test("An error rolls the transaction back, and the connection stays usable")
     func rollback() async throws {
         try await withAccounts { table in
             let db = connect()
@@ -110,7 +110,7 @@ struct TransactionTests {
         #expect(try await db.number("SELECT count(*) FROM t") == 0)
     }
 
-    @Test("Of two transactions in a deadlock one is repeated, and both succeed")
+    @Test("After a deadlock one transaction is retried, and both succeed")
     func deadlock() async throws {
         try await withAccounts { table in
             let (barrier, attempts) = (try await Barrier(), Counter())
@@ -132,7 +132,7 @@ struct TransactionTests {
         }
     }
 
-    @Test("A serialization failure is repeated")
+    @Test("A transaction is retried after a serialization failure")
     func serialization() async throws {
         try await withAccounts { table in
             let barrier = try await Barrier()

@@ -4,7 +4,7 @@ import Testing
 @Suite("Connection URLs")
 struct URLTests {
     @Test(
-        "Right ones",
+        "Valid URLs are accepted",
         arguments: [
             "postgres://postgres@127.0.0.1:5432/bookings", "postgresql://a:p%40ss@db/bookings?sslmode=verify-full",
             "postgres://a@one:5432,two:5433/b?target_session_attrs=read-write", "postgres://a@one,two/b",
@@ -15,7 +15,7 @@ struct URLTests {
     }
 
     @Test(
-        "Wrong ones, without the password in the text",
+        "Invalid URLs are refused without revealing the password",
         arguments: [
             ("", "it must begin with postgres:// or postgresql://"),
             ("host=db password=hidden", "it must begin with postgres:// or postgresql://"),
@@ -34,7 +34,7 @@ struct URLTests {
         #expect(!text.contains("hid"))
     }
 
-    @Test("A wrong one is reported on use, too")
+    @Test("An invalid URL is also reported when the connection is used")
     func use() async throws {
         let db = PostgresConnection(url: "postgres://a:hid%zzen@db/b", applicationName: "tests")
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT 1") }

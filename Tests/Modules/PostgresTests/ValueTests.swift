@@ -2,7 +2,7 @@ import Testing
 
 @testable import CarameloPostgres
 
-/// Whatever could be taken for syntax on the way.
+/// Strings that could be mistaken for SQL, array or escape syntax.
 private let hardTexts: [String] = [
     "", " ", "plain", "NULL", "null", "\"", "\\", "\\\"", "'", "''", "{", "}", "{}", "{a,b}", ",", "a,b", ";", "$1",
     "%s", "line\nbreak\r\n\ttab", "San Andrés", "e\u{301}", "日本語", "😀👨‍👩‍👧", "\u{1}\u{7f}\u{FFFD}", "\\N", "\\x41",
@@ -10,14 +10,14 @@ private let hardTexts: [String] = [
 
 @Suite("Values", .enabled(if: serverURL != nil, serverIsMissing))
 struct ValueTests {
-    @Test("A text comes back as it was", arguments: hardTexts)
+    @Test("A string survives a round trip", arguments: hardTexts)
     func text(_ text: String) async throws {
         let row = try #require(try await connect().query("SELECT $1::text", [.text(text)]).first)
         #expect(Array(try row.string(0).utf8) == Array(text.utf8))
     }
 
     @Test(
-        "An integer comes back as it was",
+        "An integer survives a round trip",
         arguments: [0, 7, -7, 999_999_999_999_999_999, 1_000_000_000_000_000_000, Int.max, Int.min])
     func integerOfAnyLength(_ number: Int) async throws {
         #expect(try await connect().query("SELECT $1::bigint", [.int(number)])[0].int(0) == number)
@@ -29,7 +29,7 @@ struct ValueTests {
         #expect(throws: PostgresError.self) { try row.optionalInt(0) }
     }
 
-    @Test("An array of texts comes back as it was")
+    @Test("An array of strings survives a round trip")
     func texts() async throws {
         let sent: [String?] = hardTexts + [nil] + ["last"]
         let rows = try await connect().query(
@@ -38,7 +38,7 @@ struct ValueTests {
         #expect(received.map { $0.map { Array($0.utf8) } } == sent.map { $0.map { Array($0.utf8) } })
     }
 
-    @Test("Several arrays of one length are rows")
+    @Test("Arrays of equal length can be unnested into rows")
     func unnest() async throws {
         let rows = try await connect().query(
             """
@@ -61,7 +61,7 @@ struct ValueTests {
         #expect(try rows.first?.int(0) == 0)
     }
 
-    @Test("Single values and nulls come back as they were")
+    @Test("Scalar values and nulls survive a round trip")
     func scalars() async throws {
         let row = try #require(
             try await connect().query(
@@ -77,7 +77,7 @@ struct ValueTests {
         #expect(try row.int(6) == 7)
     }
 
-    @Test("What is not what the caller reads it as is an error")
+    @Test("Reading a wrong type, a null or a missing column is an error")
     func mismatches() async throws {
         let row = try #require(try await connect().query("SELECT 'x', NULL").first)
         let wrong: [() throws -> Void] = [
@@ -99,7 +99,7 @@ struct ValueTests {
         #expect(error?.code == .server(sqlState: "22021"))
     }
 
-    @Test("Some megabytes travel in both directions")
+    @Test("A value of 8 MB survives a round trip")
     func large() async throws {
         let text = String(repeating: "0123456789abcdef", count: 500_000)
         let row = try #require(try await connect().query("SELECT $1::text, length($1::text)", [.text(text)]).first)
@@ -107,7 +107,7 @@ struct ValueTests {
         #expect(try row.string(0) == text)
     }
 
-    @Test("The number of affected rows")
+    @Test("The number of affected rows is reported")
     func affected() async throws {
         let db = connect()
         try await db.execute(script: "CREATE TEMP TABLE t (n int)")

@@ -6,7 +6,7 @@ import Testing
 @Suite("Addresses")
 struct AddressTests {
     @Test(
-        "Right ones",
+        "Valid URLs are parsed",
         arguments: [
             ("redis://localhost", "localhost:6379/0", nil, nil),
             ("redis://127.0.0.1:6380/", "127.0.0.1:6380/0", nil, nil),
@@ -30,7 +30,7 @@ struct AddressTests {
     }
 
     @Test(
-        "Wrong ones, without the password in the text",
+        "Invalid URLs are refused without revealing the password",
         arguments: [
             ("", "it must begin with redis://"),
             ("localhost:6379", "it must begin with redis://"),

@@ -6,7 +6,7 @@ import Testing
 @Suite("Connection", .enabled(if: serverURL != nil, serverIsMissing))
 struct ConnectionTests {
     @Test(
-        "A text comes back as it was",
+        "A string survives a round trip",
         arguments: ["", " ", "nil", "\"", "\\", "a\r\nb", "%s %b", "a\0b", "San Andrés", "😀", "$-1"])
     func text(_ text: String) async throws {
         try await withKey { key in
@@ -17,7 +17,7 @@ struct ConnectionTests {
         }
     }
 
-    @Test("Every kind of reply")
+    @Test("Every kind of reply is decoded")
     func replies() async throws {
         try await withKey { key in
             let redis = try connect()
@@ -37,13 +37,13 @@ struct ConnectionTests {
         }
     }
 
-    @Test("What is not UTF-8 is replaced")
+    @Test("Invalid UTF-8 becomes U+FFFD")
     func invalidText() async throws {
         let reply = try await connect().command("EVAL", "return 'a\\255b'", "0")
         #expect(reply == .text("a\u{FFFD}b"))
     }
 
-    @Test("An error reply is thrown, and the connection goes on")
+    @Test("An error reply is thrown, and the connection stays usable")
     func errorReply() async throws {
         try await withKey { key in
             let redis = try connect()
@@ -57,7 +57,7 @@ struct ConnectionTests {
         }
     }
 
-    @Test("Some megabytes travel in both directions")
+    @Test("A value of 8 MB survives a round trip")
     func large() async throws {
         try await withKey { key in
             let text = String(repeating: "0123456789abcdef", count: 500_000)
@@ -104,7 +104,7 @@ struct ConnectionTests {
         }
     }
 
-    @Test("The database of the address is selected, a wrong login refused")
+    @Test("The URL's database is selected, and a wrong login is refused")
     func login() async throws {
         let server = try RedisAddress(url: serverURL ?? "")
         let base = "\(server.host.contains(":") ? "[\(server.host)]" : server.host):\(server.port)"

@@ -23,7 +23,7 @@ struct FailoverTests {
         _ = try await connect(old.port).command("REPLICAOF", "127.0.0.1", "\(new.port)")
         try address.move(to: new.port)
         let script = RedisScript("return redis.call('SET', ARGV[1], 'value')")
-        // The first finds it out, unless 5 s have passed and the connection has asked for the role.
+        // The first write fails and reveals the failover, unless the role check, every 5 s, has already done so.
         do { _ = try await writer.evaluate(script, ["key"]) } catch {
             #expect(error.isUnavailable)
         }
@@ -34,7 +34,7 @@ struct FailoverTests {
         }
     }
 
-    @Test("A server without room for another client is waited for, and its reason is named")
+    @Test("A server at its client limit counts as unavailable, and the error names the limit")
     func clientLimit() async throws {
         let server = try await ExtraServer.redis()
         let first = try connect(server.port)
@@ -45,7 +45,7 @@ struct FailoverTests {
         withExtendedLifetime(server) {}
     }
 
-    @Test("An address that leads to a replica is waited for")
+    @Test("A replica counts as unavailable until it is promoted")
     func replica() async throws {
         let primary = try await ExtraServer.redis()
         let replica = try await ExtraServer.redis()
@@ -54,7 +54,7 @@ struct FailoverTests {
         let error = await #expect(throws: RedisError.self) { try await redis.command("GET", "key") }
         #expect(error?.isUnavailable == true)
         #expect(error?.description.contains("\(replica.port): the server is a replica") == true)
-        // As an operator promotes it.
+        // Promote the replica as an operator would.
         _ = try await run("/usr/bin/redis-cli", ["-p", "\(replica.port)", "REPLICAOF", "NO", "ONE"])
         #expect(try await redis.command("GET", "key") == .null)
     }

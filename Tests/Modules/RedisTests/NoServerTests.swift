@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Without a server")
 struct NoServerTests {
-    @Test("A refused connection is a server that is unavailable")
+    @Test("A refused connection counts as an unavailable server")
     func nobodyListens() async throws {
         let redis = RedisConnection(address: try RedisAddress(url: "redis://127.0.0.1:1"))
         let error = await #expect(throws: RedisError.self) { try await redis.command("PING") }
@@ -12,7 +12,7 @@ struct NoServerTests {
         #expect(error?.isUnavailable == true)
     }
 
-    @Test("A server that accepts and says nothing is given up, at the login too", arguments: ["", "user:secret@"])
+    @Test("A server that never replies causes a timeout, also during the login", arguments: ["", "user:secret@"])
     func silent(_ login: String) async throws {
         let server = try SilentServer()
         let address = try RedisAddress(url: "redis://\(login)127.0.0.1:\(server.port)")
@@ -34,7 +34,7 @@ struct NoServerTests {
     }
 
     @Test(
-        "Replies of a server that is unavailable",
+        "These replies mean that the server is unavailable",
         arguments: [
             "LOADING Redis is loading the dataset in memory", "READONLY You can't write against a read only replica.",
             "MISCONF Redis is configured to save RDB snapshots", "OOM command not allowed", "NOAUTH Authentication",
@@ -49,7 +49,7 @@ struct NoServerTests {
     }
 
     @Test(
-        "What Redis 6.2 says of an error inside a script",
+        "Errors inside a script are classified despite the prefix of Redis 6.2",
         arguments: [
             ("@user_script: 1: -READONLY You can't write against a read only replica.", true),
             ("@user_script: 1: -OOM command not allowed when used memory > 'maxmemory'.", true),
@@ -65,7 +65,7 @@ struct NoServerTests {
     }
 
     @Test(
-        "Replies to a wrong command",
+        "These replies mean that only the command has failed",
         arguments: ["ERR unknown command", "WRONGTYPE Operation", "BUSYKEY Target", "NOSCRIPT"])
     func notUnavailable(_ reply: String) {
         #expect(!RedisError(reply: reply).isUnavailable)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Scripts", .enabled(if: serverURL != nil, serverIsMissing))
 struct ScriptTests {
-    @Test("A script runs with its arguments, also after the server forgot it")
+    @Test("A script runs with its arguments, also after the server's script cache is flushed")
     func script() async throws {
         try await withKey { key in
             let redis = try connect()

@@ -4,18 +4,18 @@ import Testing
 
 @testable import CarameloRedis
 
-/// The Redis server of the tests, `nil` where none is given.
+/// The URL of the tests' Redis server; `nil` if none is configured.
 let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("REDIS_URL") : nil
 
 /// Shown for the suites that are skipped without a server.
 let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
-/// A connection of the test's own.
+/// Creates a new connection.
 func connect(commandSeconds: Int = 10) throws -> RedisConnection {
     RedisConnection(address: try RedisAddress(url: serverURL ?? ""), commandSeconds: commandSeconds)
 }
 
-/// A key of the test's own, removed afterwards.
+/// Runs `body` with a unique key, which is deleted afterwards.
 func withKey(_ body: (_ key: String) async throws -> Void) async throws {
     let key = "test:\(UInt64.random(in: 1...UInt64.max))"
     let result: Result<Void, any Error>
@@ -24,7 +24,7 @@ func withKey(_ body: (_ key: String) async throws -> Void) async throws {
     try result.get()
 }
 
-/// A socket that is connected to by others but answers nothing, at a free port of this machine.
+/// A socket that listens on a free local port and never replies.
 struct SilentServer: ~Copyable {
     let descriptor: Int32
     let port: Int
@@ -45,7 +45,7 @@ struct SilentServer: ~Copyable {
         port = Int(UInt16(bigEndian: address.sin_port))
     }
 
-    /// Takes the connection that waits, and closes it at once.
+    /// Accepts the pending connection and closes it at once.
     func hangUp() { _ = close(accept(descriptor, nil, nil)) }
 
     deinit { _ = close(descriptor) }

@@ -5,10 +5,10 @@ import Testing
 
 @testable import CarameloRedis
 
-/// A Redis of the tests' own that wants TLS and a certificate of its clients.
+/// These tests start their own Redis, which requires TLS and a client certificate.
 @Suite("TLS", .enabled(if: serverURL != nil, serverIsMissing))
 struct TLSTests {
-    /// The certificates, in a folder that is removed afterwards.
+    /// Runs `body` with new certificates in a temporary folder.
     private func withCertificates(
         _ body: (_ folder: String, _ authority: Authority) async throws -> Void
     ) async throws {
@@ -31,7 +31,9 @@ struct TLSTests {
         return RedisConnection(address: try RedisAddress(url: "\(scheme)://\(host):\(server.port)", files: files))
     }
 
-    @Test("Commands and replies of any size travel, and what was ended is replaced", arguments: ["TLSv1.2", "TLSv1.3"])
+    @Test(
+        "Large and small values are transferred, and a killed connection is replaced",
+        arguments: ["TLSv1.2", "TLSv1.3"])
     func working(version: String) async throws {
         try await withCertificates { folder, _ in
             let server = try await ExtraServer.redis(tls: folder, ["--tls-protocols", version])

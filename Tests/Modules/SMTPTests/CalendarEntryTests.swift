@@ -14,7 +14,7 @@ struct CalendarEntryTests {
         return entry
     }
 
-    @Test("have what a published event must have, and a text adds no property")
+    @Test("have the required properties, and their text cannot inject another property")
     func published() throws {
         let expected = #"""
             BEGIN:VCALENDAR
@@ -47,7 +47,7 @@ struct CalendarEntryTests {
         }
     }
 
-    @Test("have a file name that cannot leave its header or its folder")
+    @Test("have a file name that is safe in a header and in a path")
     func fileName() throws {
         var entry = try entry("")
         #expect(entry.fileName == "event.ics")

@@ -27,7 +27,7 @@ struct MailTests {
         #expect(HeaderText.date(seconds) == expected)
     }
 
-    @Test("The same mail is the same bytes, in short lines")
+    @Test("A mail always encodes to the same bytes, in short ASCII lines")
     func bytes() throws {
         let long = String(repeating: "¿Cuánto? ", count: 300)
         let mail = try mail(name: long, subject: long, text: long)

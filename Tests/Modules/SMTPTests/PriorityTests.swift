@@ -24,9 +24,9 @@ struct PriorityTests {
         return sendings
     }
 
-    @Test("get it by priority")
+    @Test("are served in order of priority")
     func order() async throws {
-        // No wait ends by itself.
+        // The timeouts are so long that no waiting mail is dismissed.
         let timeouts = SMTPTimeouts(second: .seconds(100), silenceTimeout: .seconds(100), queueWait: .hang)
         let sendings = try await queue([.low, .normal, .high], in: client(server, connections: 1, timeouts: timeouts))
         try server.allow(4)
@@ -34,7 +34,7 @@ struct PriorityTests {
         #expect(try server.report().mails.map(\.to) == ["first", "2", "1", "0"].map { $0 + "@example.com" })
     }
 
-    @Test("are given back while more urgent mails wait")
+    @Test("are dismissed if they stay queued behind more urgent mails")
     func overtaken() async throws {
         let timeouts = SMTPTimeouts(silenceTimeout: .seconds(100), queueWait: .hang)
         let sendings = try await queue([.normal, .high], in: client(server, connections: 1, timeouts: timeouts))

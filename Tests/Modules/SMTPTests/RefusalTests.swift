@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-/// Replies as Postfix, Exim, Sendmail, Exchange and Gmail word them.
+/// The replies use the wording of Postfix, Exim, Sendmail, Exchange and Gmail.
 @Suite("Refusals")
 struct RefusalTests {
     private func classify(_ reply: String, after command: String) throws -> SMTPResult {
@@ -17,7 +17,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "at RCPT that are about the recipient",
+        "at RCPT are permanent if they concern the recipient",
         arguments: [
             "550 5.1.1 <a@b>: Recipient address rejected: User unknown in local recipient table",
             "550 5.1.1 <a@b>: Recipient address rejected: User unknown in relay recipient table",
@@ -34,7 +34,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "at RCPT that are not: such mails are tried later",
+        "at RCPT defer the mail if they concern the client, the sender or a limit",
         arguments: [
             "504 5.5.2 <notifier-7d9f>: Helo command rejected: need fully-qualified hostname",
             "504 <notifier>: Helo command rejected: need fully-qualified hostname",
@@ -81,7 +81,7 @@ struct RefusalTests {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
     }
 
-    @Test("after the mail")
+    @Test("after DATA are permanent only if they concern the content")
     func content() throws {
         for reply in ["554 5.7.1 Spam message rejected", "552 5.3.4 Message too big", "550 5.6.0 bad", "554 no"] {
             #expect(try classify(reply, after: "DATA") == .refused(.content(reply)))
@@ -103,7 +103,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "of a client without a domain don't last where it gets a name",
+        "of an unqualified client name defer the mail, and a qualified name is accepted",
         .enabled(if: canUseServer, serverIsMissing))
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)

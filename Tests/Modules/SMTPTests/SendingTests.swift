@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Sending", .enabled(if: canUseServer, serverIsMissing))
 struct SendingTests {
-    @Test("A mail arrives as it was meant")
+    @Test("A mail arrives with its headers and contents intact")
     func arrives() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -28,7 +28,7 @@ struct SendingTests {
     }
 
     @Test(
-        "A name is a name and nothing else",
+        "A name or subject cannot inject headers or recipients",
         arguments: [
             "Juan\r\nBcc: thief@example.com", "Juan\r\n\r\nText", "Juan\nPérez", "x\u{2028}y", "a\0b",
             "Pérez, Juan <a@b>", "\"Juan\"", "=?utf-8?q?=0D=0ABcc:_x?=", "Juan (El Rápido)", "a@b.c, d", "",
@@ -62,7 +62,7 @@ struct SendingTests {
         #expect(report.mails.allSatisfy { $0.isEncrypted == isEncrypted })
     }
 
-    @Test("A refused recipient costs the others nothing")
+    @Test("A refused mail does not affect later mails")
     func refused() async throws {
         let server = try MailServer()
         defer { server.stop() }

@@ -6,7 +6,7 @@ import Testing
 @Suite("SMTP URL")
 struct ServerURLTests {
     @Test(
-        "What can be read",
+        "Valid URLs are parsed",
         arguments: [
             ("smtp://mail", "smtp://mail:25", SMTPServer.Encryption.opportunistic),
             ("smtp://mail.example.com:587/", "smtp://mail.example.com:587", .opportunistic),
@@ -31,7 +31,7 @@ struct ServerURLTests {
     }
 
     @Test(
-        "What can't be read",
+        "Invalid URLs are refused",
         arguments: [
             "", "mail", "http://mail", "smtp://", "smtp://:25", "smtp://mail:", "smtp://mail:0", "smtp://mail:65536",
             "smtp://mail:+25", "smtp://mail/path", "smtp://ma il", "smtp://user@mail", "smtp://user:@mail",
@@ -49,7 +49,7 @@ struct ServerURLTests {
 @Suite("Addresses")
 struct AddressTests {
     @Test(
-        "Usable",
+        "Plain addresses are accepted",
         arguments: [
             "a@b", "juan.perez+x@example.com", "o'neil@example.co.uk", "x_y-z=1@ex-ample.com", "a@[127.0.0.1]",
             "a@[IPv6:::1]", "josé@españa.example",
@@ -59,7 +59,7 @@ struct AddressTests {
     }
 
     @Test(
-        "Not usable",
+        "Malformed addresses and addresses that need quoting are refused",
         arguments: [
             "", "a", "@", "a@", "@b", "a@b@c", "a b@c", "a@b c", "\"a\"@b", "a@b>", "<a@b", "a\r\nRCPT TO:<x>@b",
             "a@b\r\n", "a\0@b", "a@b\u{85}", "a\u{2028}@b", "a,b@c", "a@b,c", "a@b;c", "a:b@c", "a(b)@c", "a\u{200B}@b",
@@ -70,7 +70,7 @@ struct AddressTests {
         #expect(MailAddress(text) == nil)
     }
 
-    @Test("Senders")
+    @Test("A mailbox is parsed with or without a display name")
     func mailboxes() {
         #expect(Mailbox("a@b")?.name == "")
         #expect(Mailbox("Caramelo <a@b>")?.name == "Caramelo")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-@Suite("Telling a silent server from a slow one")
+@Suite("Silence detection")
 struct SilenceRuleTests {
     private let silence = SMTPSilenceDetector(minTimeout: .seconds(5))
     private let start = ContinuousClock.now
@@ -13,7 +13,7 @@ struct SilenceRuleTests {
 
     init() { silence.restart(now: start) }
 
-    @Test("A quick server is silent after the least patience, until it speaks")
+    @Test("A fast server counts as silent after the minimum timeout, until it replies")
     func quick() {
         silence.recordReply(now: time(1))
         #expect(!silence.detectSilence(now: time(6)))
@@ -22,7 +22,7 @@ struct SilenceRuleTests {
         #expect(!silence.isSilent && silence.wasSilent(since: time(6)) && !silence.wasSilent(since: time(9)))
     }
 
-    @Test("A slow answer raises the patience for a while, and an outage only doubles it")
+    @Test("A slow reply raises the timeout for a while, and an outage only doubles it")
     func slow() {
         silence.recordReply(now: time(4))
         #expect(silence.timeout(now: time(4)) == .seconds(8))
@@ -40,11 +40,11 @@ struct SilenceRuleTests {
     }
 }
 
-@Suite("Whether a client can reach its server", .enabled(if: canUseServer, serverIsMissing))
+@Suite("Server availability", .enabled(if: canUseServer, serverIsMissing))
 struct ReachTests {
     private func passes(_ client: SMTPClient) async -> Bool { (try? await client.probe()) != nil }
 
-    @Test("A silent server gets no mail that was given up, and is used again when it speaks")
+    @Test("An abandoned mail never reaches a silent server, and the server is used again when it replies")
     func silent() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -60,9 +60,9 @@ struct ReachTests {
         #expect(try server.report().mails.map(\.messageID) == ["<next@example.com>"])
     }
 
-    @Test("A mail that takes longer than the patience is sent once", arguments: [1, 2])
+    @Test("A mail that takes longer than the silence timeout is sent once", arguments: [1, 2])
     func slow(maxConnections: Int) async throws {
-        // The 8 s begin with the check, which comes late on a busy machine.
+        // The delay of 8 s begins when the check connects, which may be late on a busy machine.
         let server = try MailServer(#"{"slow": 8, "slow_from_connection": 2, "most_connections": \#(maxConnections)}"#)
         defer { server.stop() }
         let client = try client(server, connections: 1, timeouts: SMTPTimeouts())
@@ -100,7 +100,7 @@ struct ReachTests {
         #expect(try server.report().mails.map(\.to) == ["juan@example.com"])
     }
 
-    @Test("A mail is not blamed for a server that goes away while it has the mail")
+    @Test("A server that disappears after receiving a mail counts as unavailable")
     func gone() async throws {
         let server = try MailServer(#"{"greets": 1}"#)
         defer { server.stop() }
@@ -111,7 +111,7 @@ struct ReachTests {
         #expect(error?.mayHaveArrived == true)
     }
 
-    @Test("Mails that wait use all connections, also where the server needs only 100 ms", arguments: [3, 12])
+    @Test("Waiting mails use all connections, even if the server needs only 100 ms", arguments: [3, 12])
     func allConnections(count: Int) async throws {
         let server = try MailServer(#"{"slow": 0.1}"#)
         defer { server.stop() }

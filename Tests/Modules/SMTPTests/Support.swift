@@ -3,16 +3,16 @@ import Testing
 
 @testable import CarameloSMTP
 
-/// Whether the tests with a mail server run. The client's own timeouts would expire while the tests of all other modules
-/// occupy the threads, so these tests run only when they are selected.
+/// Whether to run the tests that need a mail server. They run only when a filter selects them, because the client's
+/// timeouts would expire while the tests of all other modules occupy the threads.
 let canUseServer = MailServer.isThere && CommandLine.arguments.contains { $0.hasPrefix("--filter") }
 /// Shown for the suites that are skipped.
 let serverIsMissing = Comment(rawValue: MailServer.hint + ", and a run of its own: swift test --filter SMTPTests")
 
-/// A connection to a server of the tests.
+/// Creates a single connection to a test server.
 /// - Parameters:
-///   - login: before the host, with its @.
-///   - option: after the port.
+///   - login: the URL's `user:password@`, or an empty string.
+///   - option: the URL's query, such as `?starttls=never`.
 ///   - timeouts: how long the server may take.
 func connect(
     _ server: MailServer, scheme: String = "smtp", login: String = "", option: String = "", isTrusted: Bool = true,
@@ -24,7 +24,7 @@ func connect(
     return SMTPConnection(server: server, timeouts: timeouts)
 }
 
-/// As many connections to a server of the tests as it takes.
+/// Creates a client with a connection pool for a test server.
 func client(
     _ server: MailServer, connections: Int = 8, timeouts: SMTPTimeouts = SMTPTimeouts(silenceTimeout: .seconds(100))
 ) throws -> SMTPClient {
@@ -32,7 +32,7 @@ func client(
     return SMTPClient(server: address, connections: connections, timeouts: timeouts)
 }
 
-/// A mail to an address.
+/// Creates a sample mail.
 func mail(
     to address: String = "juan@example.com", name: String = "Juan Pérez", subject: String = "Reserva a San Andrés",
     text: String = "Hola\n", id: String = "request-1.confirmed"

@@ -37,7 +37,7 @@ struct ThrottlingTests {
         #expect(3..<200 ~= report.throttled)
     }
 
-    @Test("one domain does not slow down other mails, unlike many domains", arguments: [1, 5])
+    @Test("slows all mails only if the refusals span many domains", arguments: [1, 5])
     func spread(domains: Int) async throws {
         let server = try MailServer()
         defer { server.stop() }

@@ -3,12 +3,12 @@ import Testing
 
 @testable import CarameloSMTP
 
-/// The timeouts of RFC 5321, with a second of 30 ms: 9 s for most replies, and 18 s for the last.
-@Suite("Time for a server", .enabled(if: canUseServer, serverIsMissing))
+/// The timeouts of RFC 5321, scaled so that a second lasts 30 ms: 9 s for most replies, and 18 s for the final reply.
+@Suite("SMTP timeouts", .enabled(if: canUseServer, serverIsMissing))
 struct TimeoutTests {
     private let short = SMTPTimeouts(second: .milliseconds(30))
 
-    @Test("The answer to a mail may take longer than those before it, and is not asked for twice")
+    @Test("The final reply may take longer than earlier replies, and the mail is sent only once")
     func slow() async throws {
         let server = try MailServer(#"{"slow": 12}"#)
         defer { server.stop() }
@@ -24,7 +24,7 @@ struct TimeoutTests {
         let server = try MailServer(
             #"{"delays": {"greeting": 3, "MAIL": 1, "RCPT": 1}\#(scheme == "smtps" ? #", "implicit": true"# : "")}"#)
         defer { server.stop() }
-        // Longer than the time for the connection alone, which is 1.8 s here.
+        // The greeting takes longer than the connect timeout, which is 1.8 s here.
         let connection = try connect(server, scheme: scheme, timeouts: SMTPTimeouts(second: .milliseconds(60)))
         try await connection.check()
         #expect(try await connection.send(try mail()) == .sent)
@@ -32,7 +32,7 @@ struct TimeoutTests {
     }
 
     @Test(
-        "Whether a mail was taken is unknown where no answer comes",
+        "A mail without a final reply is reported as unanswered",
         arguments: ["silent@example.com", "lost@example.com"])
     func unanswered(address: String) async throws {
         let server = try MailServer()
@@ -47,7 +47,7 @@ struct TimeoutTests {
         #expect(try server.report().connections == 2)
     }
 
-    @Test("A server that says nothing to a command is given up")
+    @Test("A command without a reply times out")
     func silent() async throws {
         let server = try MailServer(#"{"delays": {"RCPT": 3600}}"#)
         defer { server.stop() }
@@ -59,7 +59,7 @@ struct TimeoutTests {
 
 @Suite("Several mails at a time", .enabled(if: canUseServer, serverIsMissing))
 struct ClientTests {
-    /// Sends a mail to each, all at once.
+    /// Sends a mail to each address concurrently.
     private func send(to addresses: [String], _ client: SMTPClient) async throws -> [SMTPResult] {
         try await withThrowingTaskGroup { group in
             for (index, address) in addresses.enumerated() {
@@ -76,13 +76,13 @@ struct ClientTests {
     func share() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        // A mail waits 50 s for its turn here.
+        // With this scale, the pool grows only after a mail has waited for 50 s.
         let client = try client(server, timeouts: SMTPTimeouts(second: .seconds(5_000), silenceTimeout: .seconds(100)))
         #expect(try await send(to: quick, client) == Array(repeating: .sent, count: 20))
         #expect(try server.report().connections == 1)
     }
 
-    @Test("don't wait for slow ones")
+    @Test("do not wait for slow mails")
     func overtake() async throws {
         let server = try MailServer(#"{"slow": 600}"#)
         defer { server.stop() }
@@ -94,7 +94,7 @@ struct ClientTests {
         #expect(try server.report().mails.count == 20)
     }
 
-    @Test("use no more connections than the server wants")
+    @Test("use no more connections than the server allows")
     func fewConnections() async throws {
         let server = try MailServer(#"{"slow": 1, "most_connections": 2}"#)
         defer { server.stop() }
@@ -103,7 +103,7 @@ struct ClientTests {
         #expect(try server.report().mails.count == 6)
     }
 
-    @Test("fail together where the server is unavailable")
+    @Test("all fail if the server is unavailable")
     func unavailable() async throws {
         let client = SMTPClient(server: try SMTPServer(url: "smtp://127.0.0.1:1"), connections: 8)
         for _ in 1...2 {
@@ -114,7 +114,7 @@ struct ClientTests {
         await #expect(throws: SMTPUnavailable.self) { try await client.check() }
     }
 
-    @Test("end soon when they must")
+    @Test("are interrupted at the shutdown deadline")
     func ending() async throws {
         let server = try MailServer()
         defer { server.stop() }

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Logins by OAuth")
 struct TokenTests {
-    @Test("use the token that the file has now", .enabled(if: canUseServer, serverIsMissing))
+    @Test("use the current contents of the token file", .enabled(if: canUseServer, serverIsMissing))
     func renewal() async throws {
         let server = try MailServer(#"{"token": ["me@example.com", "second"], "starttls": "required"}"#)
         defer { server.stop() }

@@ -15,7 +15,7 @@ struct UnavailableTests {
     }
 
     @Test(
-        "Refusals that are not about the mail",
+        "Refusals that are not specific to the mail count as an outage",
         arguments: [
             (#"{"refuses_sender": true}"#, "", "juan@example.com", "550 5.1.8"),
             (#"{"login": ["user", "word"]}"#, "user:wrong@", "juan@example.com", "535 5.7.8"),
@@ -47,7 +47,7 @@ struct UnavailableTests {
         #expect(report.mails.map(\.messageID) == ["<request-1.confirmed@example.com>", "<2@example.com>"])
     }
 
-    @Test("A server that wants few mails for a connection gets more connections")
+    @Test("The client reconnects if the server limits the mails per connection")
     func fewMails() async throws {
         let server = try MailServer(#"{"mails_per_connection": 2}"#)
         defer { server.stop() }
@@ -88,7 +88,7 @@ struct EncryptionTests {
         #expect(report.mails.count == 2 && report.connections == 1)
     }
 
-    @Test("A password is never said to a server without STARTTLS")
+    @Test("A password is not sent without STARTTLS unless the URL allows it")
     func noPasswordInClear() async throws {
         let server = try MailServer(#"{"login": ["user", "word"]}"#)
         defer { server.stop() }
