@@ -33,7 +33,8 @@ final class SMTPSilenceDetector: Sendable {
     /// The time since the last reply or restart.
     func quietTime(now: ContinuousClock.Instant = .now) -> Duration { state.withLock { now - $0.quietSince } }
 
-    /// The quiet time after which the server counts as silent: twice the slowest recent reply, or at least the minimum.
+    /// The quiet time after which the server counts as silent. It is twice the slowest recent response time, but never
+    /// less than `minTimeout`.
     func timeout(now: ContinuousClock.Instant = .now) -> Duration { state.withLock { timeout($0, now) } }
 
     private func timeout(_ state: State, _ now: ContinuousClock.Instant) -> Duration {

@@ -56,7 +56,7 @@ struct ThrottledRecipients {
         refusals[Self.key(address)] = nil
     }
 
-    /// - Parameter wasPaced: whether the attempt was subject to the pace. Only such attempts affect the rate.
+    /// - Parameter wasPaced: whether the attempt was subject to the pace. Other refusals do not lower the rate.
     mutating func recordRefusal(of address: MailAddress, wasPaced: Bool, now: Instant = .now) {
         if wasPaced { pace.recordRefusal(now: now) }
         if refusals.count >= Self.capacity { refusals.removeAll() }

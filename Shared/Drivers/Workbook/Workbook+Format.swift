@@ -26,8 +26,8 @@ extension Workbook.Format {
         if id == 9 || id == 10 { unit = "%" }
     }
 
-    /// Interprets a custom number format such as `#,##0.00 [$€-407]`. A format counts as a date only if it shows a day
-    /// or a year.
+    /// Interprets a custom number format such as `#,##0.00 [$€-407]`.
+    /// A format counts as a date only if it shows a day or a year.
     init(code: String) {
         self.init()
         // Apply Excel's length limit, because the regular expression can take quadratic time.
