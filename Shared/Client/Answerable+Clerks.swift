@@ -1,22 +1,22 @@
 import CarameloContract
 
 extension FindQuery: Answerable {
-    /// A page of bookings.
+    /// One page of the matching bookings, newest first.
     public typealias Reply = FoundBookings
-    /// `query.find`
+    /// The routing key, `query.find`.
     public static var routingKey: String { RoutingKey.queryFind }
 }
 
 extension HistoryQuery: Answerable {
-    /// A page of steps.
+    /// One page of the booking's history, oldest step first.
     public typealias Reply = BookingHistory
-    /// `query.history`
+    /// The routing key, `query.history`.
     public static var routingKey: String { RoutingKey.queryHistory }
 }
 
 extension BookingResend: Answerable {
-    /// Whether the mail is on its way.
+    /// A successful reply means that the mail is queued, not that it was delivered.
     public typealias Reply = CommandReply
-    /// `booking.resend`
+    /// The routing key, `booking.resend`.
     public static var routingKey: String { RoutingKey.bookingResend }
 }

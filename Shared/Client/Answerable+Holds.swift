@@ -1,15 +1,15 @@
 import CarameloContract
 
 extension SeatHold: Answerable {
-    /// The held seats with their fares, and the expiry of the hold.
+    /// The held seats with their fares, and the time at which the hold expires.
     public typealias Reply = HoldAnswer
-    /// `seats.hold`
+    /// The routing key, `seats.hold`.
     public static var routingKey: String { RoutingKey.seatsHold }
 }
 
 extension SeatRelease: Answerable {
-    /// A release succeeds even if the hold is unknown or has expired.
+    /// A release gets a successful reply even if the hold is unknown or has expired.
     public typealias Reply = CommandReply
-    /// `seats.release`
+    /// The routing key, `seats.release`.
     public static var routingKey: String { RoutingKey.seatsRelease }
 }

@@ -1,29 +1,29 @@
 import CarameloContract
 
 extension TripQuery: Answerable {
-    /// A page of the trip's bookings.
+    /// One page of the trip's bookings. The client's method `trip` fetches all pages.
     public typealias Reply = TripBookings
-    /// `query.trip`
+    /// The routing key, `query.trip`.
     public static var routingKey: String { RoutingKey.queryTrip }
 }
 
 extension TripChange: Answerable {
-    /// Whether the change took effect, and whether the trip is now out of order.
+    /// A successful reply has `brokenTrips` if the change has put a passenger's flights out of order.
     public typealias Reply = CommandReply
-    /// `trip.change`
+    /// The routing key, `trip.change`.
     public static var routingKey: String { RoutingKey.tripChange }
 }
 
 extension TripCancel: Answerable {
-    /// Whether the bookings are cancelled.
+    /// A successful reply means that all the named bookings are cancelled.
     public typealias Reply = CommandReply
-    /// `trip.cancel`
+    /// The routing key, `trip.cancel`.
     public static var routingKey: String { RoutingKey.tripCancel }
 }
 
 extension SalesQuery: Answerable {
-    /// A page of the ledger.
+    /// One page of sales and refunds, oldest first.
     public typealias Reply = SalesList
-    /// `query.sales`
+    /// The routing key, `query.sales`.
     public static var routingKey: String { RoutingKey.querySales }
 }

@@ -2,16 +2,16 @@ import CarameloAMQP
 import CarameloContract
 import CarameloLocking
 
-/// An event from a publisher's durable queue.
+/// A confirmation, rejection, cancellation or change from a publisher's durable queue.
 public struct OutcomeEvent: Sendable {
-    /// The booking after the event. Duplicates have the same `eventID`.
+    /// The booking after the event. Its `event` names the kind of event, and duplicates have the same `eventID`.
     public let booking: BookingOutcome
-    /// The number, reason and departure of a `booking.changed`; nil for the other events.
+    /// The details of a `booking.changed`, such as its number, reason and departure time; nil for the other events.
     public let change: BookingChanged?
-    /// The original message.
+    /// The AMQP message, with its raw body, headers and correlation id.
     public let message: AMQPMessage
 
-    /// - Returns: nil if this version does not know the event, or can't read the message.
+    /// Fails if this version does not know the event, or cannot decode the message.
     fileprivate init?(_ announcement: Announcement) {
         guard announcement.isKnown, let booking = try? announcement.outcome() else { return nil }
         self.booking = booking
@@ -27,23 +27,24 @@ extension BookingClient {
     /// that are published while the program is not running.
     ///
     /// Messages are handled one at a time, and each is acknowledged after its handler has returned. At most 100
-    /// messages are prefetched. A lost connection is reopened, and the unacknowledged messages are delivered again, so
-    /// handlers must be idempotent.
+    /// messages are prefetched. After a lost connection, the client reconnects and the broker redelivers the
+    /// unacknowledged messages, so handlers must be idempotent.
     /// - Parameters:
-    ///   - publisher: the owner of the queue; by default the login.
-    ///   - handle: processes an outcome, change or cancellation.
+    ///   - publisher: the owner of the queue; nil means the login.
+    ///   - handle: processes a confirmation, rejection, cancellation or change.
     ///   - unknown: processes any other message: an event of a later version, a reply that was directed to the queue,
     ///     or an unreadable body. Log or store the message, because it is then acknowledged too.
-    ///   - onInterruption: called with the reason when the connection is lost or can't be reopened, and with nil after
+    ///   - onInterruption: called with the error when the connection is lost or cannot be reopened, and with nil after
     ///     reconnecting. It must not block.
-    /// - Throws: a handler's error; that message and all later messages stay in the queue. ``ClientError`` if the first
-    ///   connection fails, for example because the queue does not exist.
+    /// - Throws: a handler's error, in which case that message and all later messages stay in the queue, or a
+    ///   ``ClientError`` if the first connection fails, for example because the queue does not exist.
     public nonisolated(nonsending) func consumeOutcomes(
         of publisher: String? = nil, _ handle: (OutcomeEvent) async throws -> Void,
         unknown: (Announcement) async throws -> Void,
         onInterruption: @escaping @Sendable (ClientError?) -> Void = { _ in }
     ) async throws {
-        // A connection has at most `prefetch` deliveries here, so the buffer drops only those of lost connections.
+        // One connection has at most `prefetch` unacknowledged deliveries, so the buffer drops only the deliveries of
+        // lost connections, which the broker redelivers.
         let (deliveries, continuation) = AsyncStream<QueueRole.Delivery>.makeStream(
             bufferingPolicy: .bufferingNewest(Int(QueueRole.prefetch)))
         let role = QueueRole(queue: Sender.queue(of: publisher ?? sender.login), deliveries: continuation)
@@ -71,7 +72,8 @@ extension BookingClient {
         await connection.stop()
     }
 
-    /// Reports the events that follow the first connection. A failure of the first connection is thrown instead.
+    /// Returns an observer that reports interruptions once the first connection has succeeded. A failure of the first
+    /// connection is thrown instead.
     private static func reporter(
         _ onInterruption: @escaping @Sendable (ClientError?) -> Void
     ) -> @Sendable (ConnectionEvent) -> Void {

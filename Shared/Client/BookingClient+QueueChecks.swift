@@ -1,11 +1,10 @@
 import CarameloAMQP
 
 extension BookingClient {
-    /// Waits until a queue has a consumer.
-    /// - Parameter limit: the timeout. The broker is asked at least once.
-    /// - Returns: whether it has one. Also `true` if that is unknown, because the queue's leader does not reply or the
-    ///   user may not inspect the queue.
-    /// - Throws: ``ClientError/unreachable(_:)`` or ``ClientError/refused(_:)`` if the broker can't be asked.
+    /// Waits up to `limit` for a queue to have a consumer. The broker is asked at least once.
+    /// - Returns: whether the queue has a consumer. The result is also true if that cannot be determined, because the
+    ///   queue's leader does not reply or the user may not inspect the queue.
+    /// - Throws: ``ClientError/unreachable(_:)`` or ``ClientError/refused(_:)`` if the client cannot connect.
     public func isConsumed(_ queue: String, within limit: Duration) async throws(ClientError) -> Bool {
         let deadline = ContinuousClock.now + limit
         while true {
@@ -20,12 +19,12 @@ extension BookingClient {
         }
     }
 
-    /// The login, if it belongs to a publisher: the broker has the queue `LOGIN.outcomes`, or the login equals the
-    /// client's name.
+    /// Returns the login if it belongs to a publisher, which is the case if the broker has the queue `LOGIN.outcomes`,
+    /// or if the login equals the client's name.
     ///
-    /// Such a client books under that name, and its commands and queries cover only its own bookings.
-    /// - Returns: nil for a shared login, such as `upstream`. Then the client's name is the publisher of its requests.
-    /// - Throws: as ``connect(timeout:)``.
+    /// Such a client books under its login, and its commands and queries cover only its own bookings.
+    /// - Returns: nil for a shared login, such as `upstream`. The client's name is then the publisher of its requests.
+    /// - Throws: the errors of ``connect(timeout:)``.
     public func publisher() async throws(ClientError) -> String? {
         while sender.hasOwnQueue == nil {
             try await connect()
@@ -34,7 +33,8 @@ extension BookingClient {
         return sender.isPublisher ? sender.login : nil
     }
 
-    /// Checks once whether the login has a publisher's queue. Waits for as long as the broker is unavailable.
+    /// Determines whether the login has a publisher's queue, unless that is already known. Waits for as long as the
+    /// broker is unavailable.
     func detectOwnQueue() async throws(CancellationError) {
         while sender.hasOwnQueue == nil {
             try await connection.ready()
@@ -44,7 +44,7 @@ extension BookingClient {
 
     private func inspectOwnQueue() async {
         await connection.perform { [sender] _, connection throws(AMQPError) in
-            // Another task may have looked meanwhile.
+            // Another task may have inspected the queue in the meantime.
             guard sender.hasOwnQueue == nil else { return }
             let state = try Self.inspect(Sender.queue(of: sender.login), on: &connection)
             sender.hasOwnQueue = state != .missing && state != .forbidden
@@ -53,7 +53,8 @@ extension BookingClient {
 
     private enum QueueState: Sendable { case consumed, idle, missing, forbidden, unknown }
 
-    /// Inspects a queue on a separate channel, because the broker closes the channel when it refuses.
+    /// Inspects a queue on a separate channel, because the broker closes the channel if the queue is missing or
+    /// forbidden.
     private static func inspect(_ queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueState {
         let channel: UInt16 = 2
         try connection.openChannel(channel)

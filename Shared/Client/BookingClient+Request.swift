@@ -2,15 +2,17 @@ import CarameloContract
 import FoundationEssentials
 
 extension BookingClient {
-    /// Publishes a `booking.request` and waits for its final outcome.
+    /// Publishes an encoded `booking.request`, and waits for its outcome.
     ///
-    /// The outcome comes as a reply. Replies are best effort, so the booking is also looked up every second.
+    /// Replies can be lost, so the client also polls the booking every second.
     /// - Parameters:
-    ///   - body: the request, a JSON object.
-    ///   - requestID: its `request_id`.
-    ///   - timeout: how long to wait; the request may still be booked after that.
-    /// - Returns: the outcome's body, or a reply with `"ok": false` if the id belongs to another request or is invalid.
-    /// - Throws: ``ClientError/nobodyServes(_:)`` at once if no queue takes it; after `timeout` the reason.
+    ///   - body: the request as a JSON object.
+    ///   - requestID: the `request_id` in the body.
+    ///   - timeout: how long to wait. The request may still be booked afterwards.
+    /// - Returns: the body of the outcome, or a refusal with `"ok": false` if the id is invalid or belongs to a
+    ///   different request.
+    /// - Throws: ``ClientError/nobodyServes(_:)`` immediately if no queue is bound for the request. After `timeout`,
+    ///   the error that explains why no outcome has arrived.
     public func request(
         _ body: [UInt8], requestID: String, timeout: Duration
     ) async throws(ClientError) -> [UInt8] {
@@ -29,12 +31,12 @@ extension BookingClient {
         return try await reply(to: pending, timeout: timeout)
     }
 
-    /// Publishes a `booking.group` and waits until all of its bookings are decided.
+    /// Publishes an encoded `booking.group`, and waits until none of its bookings is pending.
     /// - Parameters:
-    ///   - body: the group, a JSON object.
-    ///   - timeout: how long to wait; the group may still be booked after that.
-    /// - Returns: the reply's body (``GroupAnswer``), or a reply with `"ok": false`.
-    /// - Throws: as ``request(_:requestID:timeout:)``.
+    ///   - body: the group as a JSON object.
+    ///   - timeout: how long to wait. The group may still be booked afterwards.
+    /// - Returns: the body of a `GroupAnswer`, or a refusal with `"ok": false`.
+    /// - Throws: the errors of ``request(_:requestID:timeout:)``.
     public func requestGroup(_ body: [UInt8], timeout: Duration) async throws(ClientError) -> [UInt8] {
         try await ask(RoutingKey.bookingGroup, body, timeout: timeout, takes: Self.hasNoPendingBooking)
     }
@@ -44,13 +46,14 @@ extension BookingClient {
         (try? JSON.object(body))?["status"]?.string != "pending"
     }
 
-    /// Whether a reply to `query.booking` is the final outcome of this request, and not of another with the same id.
+    /// Whether a reply to `query.booking` is the outcome of this request, and not of a different request with the same
+    /// id.
     private static func isFinalOutcome(_ reply: [UInt8], of request: [UInt8]) -> Bool {
         guard isFinal(reply), let outcome = try? JSON.object(reply) else { return false }
         // A request with an invalid id has become a dead letter and will have no outcome.
         if outcome["code"]?.string == CommandReply.Code.invalidRequest.rawValue { return true }
         guard outcome["event"] != nil, let request = try? JSON.object(request) else { return false }
-        // Outcomes have normalised fields, and leave out invalid ones.
+        // An outcome has normalised values, and omits the fields that were invalid.
         let textsMatch = ["passenger_name", "email", "destination"].allSatisfy { field in
             guard let stored = outcome[field]?.string, let sent = request[field]?.string else { return true }
             // Only e-mail addresses are trimmed. Swift compares strings regardless of their Unicode normal form.

@@ -3,7 +3,10 @@ import CarameloContract
 import CarameloLocking
 
 extension BookingClient {
-    /// Publishes messages until they are confirmed or `promise` has its result.
+    /// Publishes messages until the broker has confirmed them, or until `promise` has a result.
+    ///
+    /// If the broker refuses the `user_id`, a message is republished without it. If the broker refuses a routing key,
+    /// the key's other form is tried once.
     func send<Value>(
         _ messages: [ClientMessage], replyTo: String? = nil, for promise: Promise<Value>
     ) async -> Result<Void, ClientError> {
@@ -41,8 +44,9 @@ extension Unconfirmed.Reason {
         return error.code == .server(406) && error.description.contains("user_id property")
     }
 
-    /// The error if resending is useless: no queue is bound, the exchange doesn't exist, or the user may not publish
-    /// the message. Nil if resending may help, as when another message caused the connection to close.
+    /// Returns an error if republishing cannot help, because no queue is bound, the exchange does not exist, or the
+    /// user may not publish the message. Returns nil if it may help, for example if another message has caused the
+    /// connection to close.
     fileprivate func error(for routingKey: String) -> ClientError? {
         switch self {
         case .returned: return .nobodyServes(routingKey)

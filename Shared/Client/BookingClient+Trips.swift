@@ -1,11 +1,11 @@
 import CarameloContract
 
 extension BookingClient {
-    /// Books all requests of a group or none, and waits until no booking is pending.
+    /// Books all requests of a group or none, and waits up to `timeout` until no booking is pending.
     ///
-    /// After an error the group may still be booked. Send the same group again: it is idempotent.
-    /// - Returns: `answered` for a confirmed or rejected group; `failed` if an id is invalid or already in use.
-    /// - Throws: as ``ask(_:timeout:)``.
+    /// After an error, the group may still be booked. Send the same group again: it is booked only once.
+    /// - Returns: `answered` for a confirmed or rejected group, or `failed` if an id is invalid or already in use.
+    /// - Throws: the errors of ``ask(_:timeout:)``.
     public func request(
         _ group: BookingGroup, timeout: Duration = .seconds(60)
     ) async throws(ClientError) -> Answer<GroupAnswer> {
@@ -14,10 +14,13 @@ extension BookingClient {
 
     /// Replaces bookings of a trip with new bookings, and waits until no new booking is pending.
     ///
-    /// After an error the exchange may still take effect. Send the same exchange again: it is idempotent.
-    /// - Parameter publisher: limits a shared login to this publisher's trips and holds; see ``ask(_:of:timeout:)``.
-    /// - Returns: `answered` if the new bookings are confirmed or rejected; `failed` if nothing was stored.
-    /// - Throws: as ``ask(_:timeout:)``.
+    /// After an error, the exchange may still take effect. Send the same exchange again: it is applied only once.
+    /// - Parameters:
+    ///   - exchange: the new requests, and the bookings that they replace.
+    ///   - publisher: restricts a shared login to this publisher's trips and holds; see ``ask(_:of:timeout:)``.
+    ///   - timeout: how long to wait for the outcomes.
+    /// - Returns: `answered` if the new bookings are confirmed or rejected, or `failed` if nothing was stored.
+    /// - Throws: the errors of ``ask(_:timeout:)``.
     public func exchange(
         _ exchange: TripExchange, of publisher: String? = nil, timeout: Duration = .seconds(60)
     ) async throws(ClientError) -> Answer<ExchangeAnswer> {
@@ -25,13 +28,13 @@ extension BookingClient {
         return try Answer(await ask(key, JSON.encode(exchange), timeout: timeout, takes: Self.hasNoPendingBooking))
     }
 
-    /// Gets all bookings of a trip, by following the pages of `query.trip`.
+    /// Fetches all bookings of a trip, by following the pages of `query.trip`.
     /// - Parameters:
-    ///   - query: names the trip.
-    ///   - publisher: limits a shared login to this publisher's trips; see ``ask(_:of:timeout:)``.
+    ///   - query: identifies the trip by its group or by one of its bookings.
+    ///   - publisher: restricts a shared login to this publisher's trips; see ``ask(_:of:timeout:)``.
     ///   - timeout: how long to wait for each page.
-    /// - Returns: the bookings of all pages, without `next`.
-    /// - Throws: as ``ask(_:timeout:)``.
+    /// - Returns: `answered` with the bookings of all pages, or `failed` with a refusal such as `not_found`.
+    /// - Throws: the errors of ``ask(_:timeout:)``.
     public func trip(
         _ query: TripQuery, of publisher: String? = nil, timeout: Duration = .seconds(60)
     ) async throws(ClientError) -> Answer<TripBookings> {
@@ -59,7 +62,8 @@ extension BookingClient {
 }
 
 extension TripBookings {
-    /// The bookings that have a seat or have flown, without the pending, rejected, cancelled and replaced bookings.
+    /// The confirmed bookings, including those whose flights have departed. Pending, rejected, cancelled and replaced
+    /// bookings are excluded.
     public var confirmed: [BookingOutcome] {
         bookings.compactMap { booking in
             guard case .decided(let outcome) = booking, outcome.status == .confirmed else { return nil }
@@ -69,9 +73,10 @@ extension TripBookings {
 }
 
 extension BookingRequest {
-    /// A request for the passenger of an existing booking, as a ``TripExchange`` needs it. It has the booking's
-    /// destination, flight, pet, promotion and contact details.
-    /// - Returns: nil if the booking lacks a required field, because the field was invalid or has been erased.
+    /// Creates a new request for the passenger of an existing booking, for use in a `TripExchange`. The request copies
+    /// the booking's destination, flight, pet, promotion and contact details.
+    ///
+    /// The initializer fails if the booking lacks a required field, because the field was invalid or has been erased.
     public init?(requestID: String, copying booking: BookingOutcome) {
         guard let name = booking.passengerName, let age = booking.passengerAge, let email = booking.email,
             let destination = booking.destination

@@ -3,13 +3,13 @@ import CarameloContract
 import FoundationEssentials
 import Synchronization
 
-/// An upstream system's connection to the broker. It publishes messages with confirms, and sends queries.
+/// A connection to Caramelo's broker, through which a program sends commands and queries, and receives events.
 ///
-/// It reconnects by itself, and republishes unconfirmed messages with the same ids. The caller sets the timeout of each
-/// wait. Any number of tasks may use a client at a time.
+/// The client reconnects automatically, and republishes unconfirmed messages with the same ids. Any number of tasks may
+/// use one client concurrently.
 ///
-/// Commands and queries carry the login as `user_id`. With a publisher's login they cover only that publisher's
-/// bookings; see ``publisher()``.
+/// Commands and queries carry the login as their AMQP `user_id`. With a publisher's login, they cover only that
+/// publisher's bookings; see ``publisher()``.
 public final class BookingClient: Sendable {
     private typealias Observer = @Sendable (ConnectionEvent) -> Void
 
@@ -21,27 +21,28 @@ public final class BookingClient: Sendable {
     let sender: Sender
     let connection: BrokerConnection<PublishingRole>
     private let pendingQueries = PendingQueries()
-    /// The reason for a time-out.
+    /// The connection's current problem, which is reported as the cause if a call times out.
     private let connectionProblem = ConnectionProblem()
 
-    /// A client that is not connected yet.
+    /// Creates a client that connects when it is first used.
     /// - Parameters:
     ///   - addresses: the nodes of one cluster; at least one.
-    ///   - name: the name on the broker's management page. It is also the `app_id` of the client's messages.
+    ///   - name: your program's name, which the broker shows to operators. It is also the `app_id` of your messages.
     public convenience init(addresses: [AMQPAddress], name: String) {
         self.init(addresses: addresses, name: name, isService: false) { role, observer in
             BrokerConnection(name, to: addresses, role: role, maxBackoff: .seconds(2), report: observer)
         }
     }
 
-    /// A client of one of our services, which opens, monitors and closes the connection.
+    /// Creates a client for one of Caramelo's services. The service opens, monitors and closes the connection.
     package convenience init(_ name: String, of service: some ConnectionFactory) {
         self.init(addresses: service.brokerAddresses, name: name, isService: true) { role, observer in
             service.connection(name, role, observer: observer)
         }
     }
 
-    /// - Parameter isService: whether the client belongs to one of our services, whose login is never a publisher's.
+    /// - Parameter isService: whether the client belongs to one of Caramelo's services, whose login is never a
+    ///   publisher's.
     private init(
         addresses: [AMQPAddress], name: String, isService: Bool,
         makeConnection: (sending PublishingRole, @escaping Observer) -> BrokerConnection<PublishingRole>
@@ -50,23 +51,24 @@ public final class BookingClient: Sendable {
         self.name = name
         sender = Sender(login: addresses.first?.user ?? "", name: name, isService: isService)
         let role = PublishingRole { connection throws(AMQPError) in
-            // Consume first: the broker refuses a query whose sender does not consume replies yet.
+            // The broker refuses a message with direct reply-to unless its channel is already consuming the replies.
             try connection.consume(Self.replyTo, prefetch: 0, channel: PublishingRole.channel, noAck: true)
         } deliver: { [pendingQueries] message in
             pendingQueries.receive(message)
         }
         connection = makeConnection(role) { [pendingQueries, connectionProblem] event in
             connectionProblem.record(event)
-            // Answers to a lost connection never arrive.
+            // The replies to the messages that were sent on a lost connection never arrive.
             if case .lost = event { pendingQueries.resendAll() }
         }
     }
 
     deinit { Task { [connection] in await connection.stop() } }
 
-    /// Connects to the first node that accepts the login. Other methods connect by themselves if needed.
-    /// - Throws: ``ClientError/refused(_:)`` at once when the last node refuses; after `timeout`
-    ///   ``ClientError/unreachable(_:)``.
+    /// Connects to the first node that accepts the login. The other methods connect automatically, so call this method
+    /// only to detect a wrong URL or login early.
+    /// - Throws: ``ClientError/refused(_:)`` immediately if the last node refuses the login, or
+    ///   ``ClientError/unreachable(_:)`` after `timeout`.
     public func connect(timeout: Duration = .seconds(10)) async throws(ClientError) {
         let promise = Promise<Void>()
         Task { [connection] in
@@ -76,7 +78,7 @@ public final class BookingClient: Sendable {
                     promise.finish(.success(()))
                 } catch {
                     let error = ClientError(error)
-                    // The broker may be starting, or the network may need a moment to let a new program through.
+                    // Keep trying: the broker may be starting, or the network may not admit a new program yet.
                     if case .unreachable = error, await !connection.isStopping { continue }
                     promise.finish(.failure(error))
                 }
@@ -95,11 +97,13 @@ public final class BookingClient: Sendable {
         pendingQueries.failAll(.closed)
     }
 
-    /// Publishes messages (persistent, mandatory) and returns when the broker has confirmed each.
+    /// Publishes messages as persistent and mandatory, and returns when the broker has confirmed all of them. It does
+    /// not wait for replies.
     ///
-    /// Refused or unconfirmed messages are republished with the same ids until `timeout`. After an error some may have
-    /// arrived. It is safe to publish all of them again with the same ids.
-    /// - Throws: ``ClientError/nobodyServes(_:)`` at once if no queue takes one of them. After `timeout`, the reason.
+    /// Messages that the broker has not confirmed are republished with the same ids until `timeout`. After an error,
+    /// some messages may have arrived; it is safe to publish all of them again with the same ids.
+    /// - Throws: ``ClientError/nobodyServes(_:)`` immediately if no queue is bound for a message. After `timeout`, the
+    ///   error that explains why the confirms have not arrived.
     public func publish(_ messages: [ClientMessage], timeout: Duration) async throws(ClientError) {
         for message in messages { if let problem = message.problem { throw .unsendable(problem) } }
         let promise = Promise<Void>()
@@ -110,20 +114,23 @@ public final class BookingClient: Sendable {
         }
     }
 
-    /// Publishes one message; see ``publish(_:timeout:)``.
+    /// Publishes one message, and returns when the broker has confirmed it. Retries and errors are the same as for an
+    /// array of messages.
     public func publish(_ message: ClientMessage, timeout: Duration) async throws(ClientError) {
         try await publish([message], timeout: timeout)
     }
 
-    /// Sends a query or a command and waits for its reply. The message is resent until a reply comes.
+    /// Sends an encoded command or query, and waits for its reply. The client resends the message until a reply
+    /// arrives.
     /// - Parameters:
-    ///   - routingKey: its key on the exchange `bookings`.
-    ///   - body: a JSON object.
-    ///   - id: the message id, by which commands are deduplicated; by default a new one.
+    ///   - routingKey: the message's routing key on the exchange `bookings`.
+    ///   - body: the message as a JSON object.
+    ///   - id: the message id, by which commands are deduplicated; nil generates a new id.
     ///   - timeout: how long to wait for the reply.
-    ///   - takes: whether a reply is the awaited one; by default the first is.
-    /// - Returns: the reply's body.
-    /// - Throws: ``ClientError/nobodyServes(_:)`` at once if no queue takes it. After `timeout`, the reason.
+    ///   - takes: returns whether a reply ends the wait. By default, the first reply does.
+    /// - Returns: the body of the reply, which may be a refusal.
+    /// - Throws: ``ClientError/nobodyServes(_:)`` immediately if no queue is bound for the message. After `timeout`,
+    ///   the error that explains why no reply has arrived.
     public func ask(
         _ routingKey: String, _ body: [UInt8], id: String? = nil, timeout: Duration,
         takes: @escaping @Sendable ([UInt8]) -> Bool = { _ in true }
@@ -133,8 +140,9 @@ public final class BookingClient: Sendable {
         return try await reply(to: PendingQuery(message, isAwaited: takes), timeout: timeout)
     }
 
-    /// Sends a query or a command, and decodes the reply; see ``ask(_:_:id:timeout:takes:)``.
-    /// - Throws: as ``ask(_:_:id:timeout:takes:)``, and ``ClientError/unreadable(_:)``.
+    /// Encodes and sends a command or query with an explicit routing key, and decodes the reply as `type`. Use it to
+    /// choose the message id, or for a message that does not conform to ``Answerable``.
+    /// - Throws: the errors of ``ask(_:_:id:timeout:takes:)``, and ``ClientError/unreadable(_:)``.
     public func ask<Value: Decodable & Sendable>(
         _ routingKey: String, _ question: some Encodable, as type: Value.Type, id: String? = nil, timeout: Duration
     ) async throws(ClientError) -> Answer<Value> {
@@ -146,6 +154,7 @@ public final class BookingClient: Sendable {
         }
     }
 
+    /// Sends a pending message, and resends it at doubling intervals until the awaited reply arrives.
     func reply(to pending: PendingQuery, timeout: Duration) async throws(ClientError) -> [UInt8] {
         if let problem = pending.message.problem { throw .unsendable(problem) }
         pendingQueries.add(pending)

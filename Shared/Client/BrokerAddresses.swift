@@ -2,14 +2,14 @@ import CarameloAMQP
 import CarameloConnections
 import Glibc
 
-/// The broker's address for command-line programs.
+/// Finds the broker's address for a command-line program, from an option or the environment.
 public enum BrokerAddresses {
-    /// The nodes of the option `--url`, otherwise of `AMQP_URL`, otherwise `amqp://guest:guest@127.0.0.1:5672/`.
-    /// `TLS_CA_FILE`, `TLS_CERT_FILE` and `TLS_KEY_FILE` apply to `amqps`.
+    /// Returns the broker's nodes from the option `--url`, or else from `AMQP_URL`, or else
+    /// `amqp://guest:guest@127.0.0.1:5672/`. `TLS_CA_FILE`, `TLS_CERT_FILE` and `TLS_KEY_FILE` apply to `amqps`.
     /// - Parameters:
-    ///   - option: the value of `--url`, where it was given; see ``url(ofOption:)``.
-    ///   - source: the option's name in errors.
-    /// - Throws: ``ClientError/wrongAddress(_:_:)``, naming the option or the variable.
+    ///   - option: the value of `--url`, or nil if the option was not given; see ``url(ofOption:)``.
+    ///   - source: the option's name for error messages.
+    /// - Throws: ``ClientError/wrongAddress(_:_:)``, which names the invalid option or variable.
     public static func find(
         option: String? = nil, named source: String = "--url"
     ) throws(ClientError) -> [AMQPAddress] {
@@ -23,8 +23,8 @@ public enum BrokerAddresses {
         }
     }
 
-    /// The value of `--url`. For `-` it is the first line of standard input, which hides the password from the process
-    /// list.
+    /// Returns the URL for a value of `--url`. For `-`, the URL is read from the first line of standard input, which
+    /// keeps the password out of the process list.
     public static func url(ofOption option: String) -> String {
         guard option == "-" else { return option }
         if isatty(STDIN_FILENO) == 1 { return getpass("URL (not shown): ").map { String(cString: $0) } ?? "" }
@@ -39,7 +39,7 @@ public enum BrokerAddresses {
         do { return try TLSFiles(variable) } catch { throw .wrongAddress(error.variable, error.problem) }
     }
 
-    /// The value of a variable, without line breaks at its end; `nil` if unset or empty.
+    /// Returns the value of an environment variable without trailing line breaks; nil if it is unset or empty.
     public static func variable(_ name: String) -> String? {
         let value = getenv(name).map { String(cString: $0).withoutFinalLineBreaks }
         return value?.isEmpty == true ? nil : value

@@ -1,29 +1,36 @@
 import CarameloAMQP
 
-/// Why a message was not published, or a query got no reply.
+/// The reason why a message was not published, or got no reply.
+///
+/// After such an error, a command may still take effect. A service's refusal is not a `ClientError`, but a
+/// `CommandReply`.
 public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
-    /// The broker's URL is invalid: the variable or option with the URL, and the problem.
+    /// The broker's URL or a TLS setting is invalid. The values are the name of the variable or option, and the
+    /// problem.
     case wrongAddress(String, String)
-    /// No node of the broker can be reached, or the connection to it was lost.
+    /// No node of the broker can be reached, or the connection was lost. The value describes the failure.
     case unreachable(String)
-    /// The broker is reachable, but refuses this login or has no such vhost.
+    /// The broker has refused the login, the virtual host, or an operation that the user may not perform. The value
+    /// describes the refusal.
     case refused(String)
-    /// The broker has an alarm, such as for memory or disk space, and accepts nothing until it is over.
+    /// The broker accepts no messages until an alarm, such as for memory or disk space, has ended. The value is the
+    /// broker's reason.
     case blocked(String)
-    /// No queue is bound for such messages: the services have never run.
+    /// No queue is bound for the message, or its exchange does not exist, because the services have never run. The
+    /// value is usually the routing key.
     case nobodyServes(String)
-    /// Something did not arrive in time.
+    /// A reply or a publisher confirm did not arrive in time. The values are what was awaited, and the timeout.
     case noAnswer(String, within: Duration)
-    /// The message can't be sent as it is.
+    /// The message was not sent, for example because its id is longer than 255 bytes. The value is the reason.
     case unsendable(String)
-    /// An answer that is not what the contract says.
+    /// A reply or event cannot be decoded as the expected type. The value is the decoding error.
     case unreadable(String)
-    /// More messages were waiting to be read than the buffer holds.
+    /// A stream's reader has fallen so far behind that its buffer is full. The value is the buffer's capacity.
     case overflow(Int)
-    /// The client was closed, or the waiting task cancelled.
+    /// The client was closed, or the waiting task was cancelled.
     case closed
 
-    /// One line for people.
+    /// A one-line explanation in English, for logs and terminals.
     public var description: String {
         switch self {
         case .wrongAddress(let source, let problem): "\(source): \(problem)"
@@ -43,7 +50,7 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
 }
 
 extension ClientError {
-    /// The error as a client sees it.
+    /// Converts a driver error. An error that the broker has sent becomes `refused`, and any other error `unreachable`.
     public init(_ error: AMQPError) {
         switch error.code {
         case .server: self = .refused(error.description)
@@ -51,8 +58,8 @@ extension ClientError {
         }
     }
 
-    /// The exit status for a program, from sysexits.h where possible: 78 for a wrong setting, 64 for a wrong option, 69
-    /// if the broker or a service is unavailable, 2 if no reply came.
+    /// A suitable exit status for a program, from sysexits.h where possible: 78 for an invalid setting, 64 for an
+    /// invalid option, 69 if the broker or a service is unavailable, and 2 for any other error.
     public var exitCode: Int32 {
         switch self {
         case .wrongAddress(let source, _): source.hasPrefix("--") ? 64 : 78
@@ -63,7 +70,7 @@ extension ClientError {
 }
 
 extension Duration {
-    /// In seconds, with a decimal if needed.
+    /// The duration in seconds, rounded to one decimal, which is omitted if it is zero.
     var seconds: String {
         let tenths = (self / .milliseconds(100)).rounded()
         return tenths == (tenths / 10).rounded() * 10 ? "\(Int(tenths) / 10)" : "\(tenths / 10)"

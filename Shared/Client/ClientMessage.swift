@@ -2,24 +2,27 @@ import CarameloAMQP
 import CarameloContract
 import FoundationEssentials
 
-/// A message to be published.
+/// An encoded message with its AMQP properties, for the `publish` methods of ``BookingClient``.
 public struct ClientMessage: Sendable {
-    /// The exchange; empty for the default exchange, which routes to the queue that the routing key names.
+    /// The exchange to publish to. An empty name means the default exchange, which delivers to the queue that the
+    /// routing key names.
     public var exchange: String
-    /// The routing key; it is the message's `type` too.
+    /// The routing key, which also becomes the message's AMQP `type`; at most 255 bytes.
     public var routingKey: String
-    /// The body: a JSON object. Anything else becomes a dead letter.
+    /// The message as a JSON object in UTF-8. A command with any other body becomes a dead letter.
     public var body: [UInt8]
-    /// The same each time the message is published; at most 255 bytes.
+    /// The AMQP `message_id`, at most 255 bytes. Keep it when you publish the message again, so that the duplicate is
+    /// recognised.
     public var messageID: String
-    /// Links replies and events to the message; at most 255 bytes.
+    /// The AMQP `correlation_id`, at most 255 bytes. The services copy it to the replies and events that the message
+    /// causes.
     public var correlationID: String?
-    /// Headers.
+    /// The AMQP headers, such as a W3C `traceparent`.
     public var headers: AMQPTable = [:]
-    /// A complete message, to be published unchanged.
+    /// The original message, if this message is forwarded unchanged.
     private var forwarded: AMQPMessage?
 
-    /// A message for the exchange `bookings`, with a new id unless one is given.
+    /// Creates a message, by default for the exchange `bookings`. If `messageID` is nil, a UUID is generated.
     public init(
         _ routingKey: String, _ body: [UInt8], to exchange: String = Exchange.bookings, messageID: String? = nil,
         correlationID: String? = nil, headers: AMQPTable = [:]
@@ -32,7 +35,8 @@ public struct ClientMessage: Sendable {
         self.headers = headers
     }
 
-    /// A message of another system, to be published unchanged.
+    /// Creates a message that forwards an existing AMQP message with its body and properties unchanged. Later changes
+    /// to the properties other than ``exchange`` and ``routingKey`` are not published.
     public init(_ message: AMQPMessage, to exchange: String, routingKey: String) {
         self.init(
             routingKey, message.body, to: exchange, messageID: message.messageID, correlationID: message.correlationID,
@@ -40,10 +44,10 @@ public struct ClientMessage: Sendable {
         forwarded = message
     }
 
-    /// Whether it is this client's own command or query, as opposed to a forwarded message.
+    /// Whether this is the client's own command or query, as opposed to a forwarded message.
     var isOwnCommand: Bool { forwarded == nil && exchange == Exchange.bookings }
 
-    /// Why AMQP can't transport it, if so.
+    /// The reason why AMQP cannot transport the message; nil if it can.
     var problem: String? {
         let texts = [
             ("exchange", exchange), ("routing key", routingKey), ("message id", messageID),
@@ -52,7 +56,7 @@ public struct ClientMessage: Sendable {
         return texts.first { $0.1.utf8.count > 255 }.map { "its \($0.0) is longer than 255 bytes" }
     }
 
-    /// The message as it is published: persistent and mandatory.
+    /// Returns the message as the connection publishes it: persistent and mandatory.
     func publication(by appID: String, replyTo: String?) -> Publication {
         var message =
             forwarded ?? AMQPMessage(json: body, type: routingKey, id: messageID, time: Timestamp.now.unixSeconds)

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloLocking
 
-/// The current reason why nothing gets through.
+/// Tracks why the connection is lost or blocked, so that a call that times out can report the cause.
 final class ConnectionProblem: Sendable {
     private let latest = Locked<ClientError?>(nil)
 

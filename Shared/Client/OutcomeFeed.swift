@@ -1,24 +1,24 @@
 import CarameloAMQP
 import CarameloContract
 
-/// A message of the exchange `booking_notifications`.
+/// A received event about a booking, which has not been decoded yet. Call ``outcome()`` to decode it.
 public struct Announcement: Sendable {
-    /// The original message.
+    /// The AMQP message, with its raw body, headers and correlation id.
     public let message: AMQPMessage
 
-    /// The name of its event, such as `booking.confirmed`; nil if the body has none.
+    /// The event's name, such as `booking.confirmed`; nil if the body has none. Each access parses the body.
     public var event: String? { (try? JSON.object(message.body))?["event"]?.string }
 
-    /// Whether this version knows the event. Later versions may publish events that ``outcome()`` can't read or would
-    /// misread.
+    /// Whether this version of the library knows the event. Later releases may publish events that ``outcome()`` cannot
+    /// decode, or would misread.
     public var isKnown: Bool { event.map(Self.knownEvents.contains) ?? false }
 
     private static let knownEvents = [
         RoutingKey.bookingConfirmed, RoutingKey.bookingRejected, RoutingKey.bookingCancelled, RoutingKey.bookingChanged,
     ]
 
-    /// The outcome or cancellation.
-    /// - Throws: ``ClientError/unreadable(_:)`` if it is something else.
+    /// Decodes the booking of a confirmation, rejection, cancellation or change.
+    /// - Throws: ``ClientError/unreadable(_:)`` if the body is not such an event.
     public func outcome() throws(ClientError) -> BookingOutcome {
         do {
             return try JSON.decode(BookingOutcome.self, from: message.body)
@@ -29,22 +29,23 @@ public struct Announcement: Sendable {
 }
 
 extension BookingClient {
-    /// Streams every outcome and cancellation published from now on. The connection closes when the stream ends.
+    /// Streams the confirmations, rejections, cancellations and changes that are published from now on, without
+    /// reconnecting. The stream has its own connection, which closes when the stream ends.
     ///
-    /// The method returns once the queue is bound, so nothing published afterwards is missed. The stream throws a
-    /// ``ClientError`` if the connection is lost, or if more than 100,000 messages wait to be read. Outcomes are then
-    /// missed until the next call. Events that this version doesn't know are skipped.
-    /// - Parameter publisher: limits the stream to this publisher's bookings. Nil means all, or its own for a
-    ///   publisher's login.
-    /// - Throws: ``ClientError/nobodyServes(_:)`` if the exchange doesn't exist; otherwise why the broker can't be
-    ///   reached.
+    /// The method returns once its temporary queue is bound, so no later event is missed. The stream throws a
+    /// ``ClientError`` if the connection is lost, or if more than 100,000 messages wait to be read. Events are then
+    /// missed until the next call. Events that this version does not know are skipped.
+    /// - Parameter publisher: restricts the stream to this publisher's bookings. Nil means all bookings, or for a
+    ///   publisher's login its own bookings.
+    /// - Throws: ``ClientError/nobodyServes(_:)`` if the exchange does not exist, or the error of the failed
+    ///   connection.
     public func outcomes(of publisher: String? = nil) async throws(ClientError) -> AsyncThrowingStream<
         Announcement, any Error
     > {
         try await feed(Selection(publisher: publisher, includesUnknownEvents: false))
     }
 
-    /// Which events a stream delivers.
+    /// The events that a stream delivers.
     struct Selection: Sendable {
         var publisher: String?
         let includesUnknownEvents: Bool
@@ -60,7 +61,7 @@ extension BookingClient {
         } catch {
             await connection.stop()
             if error.code == .server(404) { throw .nobodyServes("outcomes") }
-            // A publisher's login may not read everybody's outcomes.
+            // A publisher's login may not read the outcomes of all publishers, so fall back to its own outcomes.
             guard selection.publisher == nil, error.description.contains("'\(Exchange.bookingNotifications)'"),
                 let own = try await publisher()
             else { throw ClientError(error) }
@@ -73,7 +74,7 @@ extension BookingClient {
 /// Consumes `booking_notifications`, or a publisher's part of `booking_outcomes`, through an exclusive queue, which the
 /// broker deletes with the connection.
 private struct OutcomeFeed: ConnectionRole {
-    /// The most messages that wait to be read.
+    /// The maximum number of messages that may wait to be read.
     static let maxBuffered = 100_000
     private static let channel: UInt16 = 1
 
@@ -106,7 +107,7 @@ private struct OutcomeFeed: ConnectionRole {
         }
     }
 
-    /// Ends the stream and the connection. Reconnecting would silently miss outcomes.
+    /// Ends the stream, and with it the connection. Reconnecting would silently miss events.
     mutating func lose(_ error: AMQPError?) {
         if isOpen { stream.finish(throwing: error.map(ClientError.init)) }
     }

@@ -1,20 +1,23 @@
-/// All outcomes and cancellations, whoever requested the booking; see ``BookingClient/outcomes(onInterruption:)``.
+/// A stream of events about bookings that reconnects automatically, and ends when its task is cancelled.
+///
+/// Create it with ``BookingClient/outcomes(of:onInterruption:)`` or ``BookingClient/events(of:onInterruption:)``. It
+/// uses a temporary queue, and therefore misses the events that are published while it is disconnected.
 public struct OutcomeStream: AsyncSequence, Sendable {
     fileprivate let client: BookingClient
     fileprivate let selection: BookingClient.Selection
     fileprivate let first: AsyncThrowingStream<Announcement, any Error>
     fileprivate let onInterruption: @Sendable (ClientError?) -> Void
 
-    /// Begins to read.
+    /// Returns an iterator over the events that have arrived since the stream was created. Iterate a stream only once.
     public func makeAsyncIterator() -> Iterator { Iterator(stream: self, current: first.makeAsyncIterator()) }
 
-    /// Reads the events one by one.
+    /// The iterator of an ``OutcomeStream``. After a lost connection, it tries to reconnect every 500 ms.
     public struct Iterator: AsyncIteratorProtocol {
         fileprivate let stream: OutcomeStream
         /// Nil while there is no connection.
         fileprivate var current: AsyncThrowingStream<Announcement, any Error>.Iterator?
 
-        /// The next event; nil when the task is cancelled.
+        /// Waits for the next event; returns nil when the task is cancelled.
         public mutating func next() async -> Announcement? {
             while !Task.isCancelled {
                 do {
@@ -36,24 +39,25 @@ public struct OutcomeStream: AsyncSequence, Sendable {
 }
 
 extension BookingClient {
-    /// Streams all outcomes and cancellations from now on. The stream reconnects after a lost connection, and ends when
-    /// the task is cancelled.
+    /// Streams the confirmations, rejections, cancellations and changes that are published from now on. The stream
+    /// reconnects after a lost connection, and ends when the task is cancelled.
     ///
-    /// Call it before you publish, so that you miss nothing. Outcomes that are published while there is no connection
-    /// are missed: fetch them with ``BookingQuery``. Events that this version doesn't know are skipped.
+    /// Call this method before you publish a request, so that you do not miss its outcome. Events that are published
+    /// while there is no connection are missed; fetch those bookings with a `BookingQuery`. Events that this version
+    /// does not know are skipped.
     /// - Parameters:
-    ///   - publisher: limits the stream to this publisher's bookings. Nil means all, or its own for a publisher's
-    ///     login.
-    ///   - onInterruption: called with the reason when the connection is lost, and with nil after reconnecting.
-    /// - Throws: why the first connection failed.
+    ///   - publisher: restricts the stream to this publisher's bookings. Nil means all bookings, or for a publisher's
+    ///     login its own bookings.
+    ///   - onInterruption: called with the error when the connection is lost, and with nil after reconnecting.
+    /// - Throws: the error of the first connection, if that connection fails.
     public func outcomes(
         of publisher: String? = nil, onInterruption: @escaping @Sendable (ClientError?) -> Void
     ) async throws(ClientError) -> OutcomeStream {
         try await stream(Selection(publisher: publisher, includesUnknownEvents: false), onInterruption)
     }
 
-    /// Like ``outcomes(of:onInterruption:)``, but includes events that this version doesn't know; see
-    /// ``Announcement/isKnown``.
+    /// Streams events as ``outcomes(of:onInterruption:)`` does, but includes the events that this version does not
+    /// know; see ``Announcement/isKnown``.
     public func events(
         of publisher: String? = nil, onInterruption: @escaping @Sendable (ClientError?) -> Void
     ) async throws(ClientError) -> OutcomeStream {

@@ -1,18 +1,18 @@
 import CarameloAMQP
 import CarameloLocking
 
-/// A message that waits for its reply.
+/// A command or query that waits for its reply.
 final class PendingQuery: Sendable {
     let message: ClientMessage
     let promise = Promise<[UInt8]>()
-    /// Yields whenever the message is to be sent, including the first time.
+    /// Yields each time that the message must be sent, including the first time.
     let sendSignals: AsyncStream<Void>
     private let sendSignal: AsyncStream<Void>.Continuation
     private let isAwaited: @Sendable ([UInt8]) -> Bool
 
     /// - Parameters:
     ///   - message: must have a unique correlation id.
-    ///   - takes: whether a reply is the awaited one.
+    ///   - isAwaited: returns whether a reply ends the wait.
     init(_ message: ClientMessage, isAwaited: @escaping @Sendable ([UInt8]) -> Bool) {
         self.message = message
         self.isAwaited = isAwaited
@@ -25,7 +25,7 @@ final class PendingQuery: Sendable {
     func receive(_ reply: [UInt8]) { if isAwaited(reply) { promise.finish(.success(reply)) } }
 }
 
-/// A client's queries that still wait for a reply, by correlation id.
+/// A client's messages that still wait for a reply. Replies are matched to them by correlation id.
 final class PendingQueries: Sendable {
     private let byCorrelationID = Locked<[String: PendingQuery]>([:])
 

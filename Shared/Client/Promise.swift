@@ -1,9 +1,10 @@
 import CarameloConnections
 import CarameloLocking
 
-/// A result that one task waits for. The connection, a timer or the task's cancellation sets it, whichever is first.
+/// A result that is set once, and that one task waits for. The connection, a timeout or the task's cancellation sets
+/// the result, whichever comes first.
 ///
-/// It is not an actor, so that timeouts fire while the connection's thread waits for the network.
+/// The type is not an actor, so that a timeout can fire while the connection's thread waits for the network.
 final class Promise<Value: Sendable>: Sendable {
     private struct State {
         var result: Result<Value, ClientError>?
@@ -14,7 +15,7 @@ final class Promise<Value: Sendable>: Sendable {
     /// Whether the result is set.
     var isFinished: Bool { state.withLock { $0.result != nil } }
 
-    /// Sets the result, unless there is one.
+    /// Sets the result, unless it is already set.
     func finish(_ result: Result<Value, ClientError>) {
         let waiting = state.withLock { state in
             guard state.result == nil else { return nil as CheckedContinuation<Result<Value, ClientError>, Never>? }
@@ -24,10 +25,7 @@ final class Promise<Value: Sendable>: Sendable {
         waiting?.resume(returning: result)
     }
 
-    /// Waits for the result.
-    /// - Parameters:
-    ///   - limit: the timeout.
-    ///   - failure: the error on timeout.
+    /// Waits up to `limit` for the result. After the timeout, throws the error that `failure` returns.
     func value(
         within limit: Duration, otherwise failure: @escaping @Sendable () -> ClientError
     ) async throws(ClientError) -> Value {

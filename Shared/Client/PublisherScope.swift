@@ -2,17 +2,18 @@ import CarameloContract
 
 /// Limits commands and queries to one publisher's bookings.
 package struct PublisherScope: Sendable {
-    /// What a kind of message is about, when it is sent for one publisher.
+    /// How a message can be restricted to one publisher.
     package enum Reach: Sendable, Equatable {
-        /// That publisher's bookings only, by this routing key.
+        /// This routing key restricts the message to the publisher's bookings.
         case own(key: String)
-        /// Fares or flights, which belong to no publisher.
+        /// The message concerns fares or flights, which belong to no publisher, and needs no restriction.
         case catalog
-        /// The bookings of all publishers: it can't be limited.
+        /// The message concerns the bookings of all publishers, and cannot be restricted.
         case everybody
     }
 
-    /// The publisher as bookings have it. It has no dots and no wildcards, so it is safe in a routing key.
+    /// The publisher's name as it is stored with bookings. It has no dots and no wildcards, so it is safe in a routing
+    /// key.
     package let name: String
 
     private static let catalog = [
@@ -20,7 +21,7 @@ package struct PublisherScope: Sendable {
         RoutingKey.queryFlights, RoutingKey.queryChanges, RoutingKey.destinationSet, RoutingKey.flightSchedule,
     ]
 
-    /// - Parameter name: it is cut and cleaned as the services do with an `app_id`.
+    /// - Parameter name: is truncated and sanitised in the same way as the services treat an `app_id`.
     package init(_ name: String) {
         let cleaned = name.unicodeScalars.prefix(64).map { scalar -> Character in
             let isAllowed = scalar.isASCII && scalar != "." && Contract.isOfID(UInt8(scalar.value))
@@ -29,7 +30,7 @@ package struct PublisherScope: Sendable {
         self.name = cleaned.isEmpty ? "unknown" : String(cleaned)
     }
 
-    /// What a message with this key is about. A key that is not listed here counts as everybody's.
+    /// Returns how a message with this routing key can be restricted. An unknown key cannot be restricted.
     package func reach(of key: String) -> Reach {
         if RoutingKey.hasPublisherForm(key) { return .own(key: RoutingKey.own(key, of: name)) }
         return Self.catalog.contains(key) ? .catalog : .everybody
@@ -37,12 +38,14 @@ package struct PublisherScope: Sendable {
 }
 
 extension BookingClient {
-    /// Sends a query or a command about one publisher's bookings, and returns the reply. Another publisher's booking is
-    /// `not_found`. This is for shared logins, such as `operator`: a publisher's login is limited anyway.
+    /// Sends a command or query that is restricted to one publisher's bookings, and returns the reply. Another
+    /// publisher's booking gets the refusal `not_found`.
     ///
-    /// Messages about fares and flights are sent as they are. Otherwise see ``ask(_:timeout:)``.
-    /// - Throws: ``ClientError/unsendable(_:)`` for a message that can't be limited to one publisher, such as
-    ///   ``ForecastQuery``; ``ClientError/refused(_:)`` if this login may not act for the publisher.
+    /// Use this method with a shared login, such as `operator`; a publisher's login is always restricted. Messages
+    /// about fares and flights are sent without a restriction. In all other respects, the method works like
+    /// ``ask(_:timeout:)``.
+    /// - Throws: ``ClientError/unsendable(_:)`` for a message that cannot be restricted to one publisher, such as
+    ///   `ForecastQuery`, or ``ClientError/refused(_:)`` if the login may not act for the publisher.
     public func ask<Question: Answerable>(
         _ question: Question, of publisher: String, timeout: Duration = .seconds(60)
     ) async throws(ClientError) -> Answer<Question.Reply> {

@@ -1,6 +1,7 @@
 import CarameloAMQP
 
-/// Consumes an existing queue with acknowledgements. It declares nothing, because a publisher has no permission to.
+/// Consumes an existing queue with manual acknowledgements. It declares nothing, because a publisher's user may not
+/// declare queues.
 struct QueueRole: ConnectionRole {
     struct Delivery: Sendable {
         let message: AMQPMessage

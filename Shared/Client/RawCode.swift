@@ -1,16 +1,17 @@
 import CarameloContract
 
-/// The values of ``CommandReply/rawCode``, which says why a command or query was refused.
+/// Constants for the `rawCode` of a `CommandReply`, which says why a command or query was refused.
 ///
-/// Unlike the enum ``CommandReply/Code``, this list grows with each release. A `switch` needs a `default`.
+/// Unlike the enum `CommandReply.Code`, this list can grow with each release. A `switch` over these strings needs a
+/// `default`.
 public enum RawCode {
-    /// A field breaks a rule; see `problems`.
+    /// A field is invalid; the reply's `problems` has the details.
     public static let invalidRequest = CommandReply.Code.invalidRequest.rawValue
     /// The subject of the message does not exist, or belongs to another publisher.
     public static let notFound = CommandReply.Code.notFound.rawValue
-    /// The booking was rejected or is cancelled.
+    /// The booking is not in a state that allows the command, usually because it was rejected, cancelled or replaced.
     public static let notConfirmed = CommandReply.Code.notConfirmed.rawValue
-    /// The id belongs to a message with other contents.
+    /// The id was already used for a message with different contents.
     public static let requestIDReused = CommandReply.Code.requestIDReused.rawValue
     /// The passenger's personal data has been erased.
     public static let erased = CommandReply.erased.rawCode ?? ""
@@ -20,23 +21,23 @@ public enum RawCode {
     public static let unknownFlight = CommandReply.Code.unknownFlight.rawValue
     /// The flight is cancelled.
     public static let flightCancelled = CommandReply.Code.flightCancelled.rawValue
-    /// The flight has another destination.
+    /// The flight has a different destination.
     public static let wrongDestination = CommandReply.Code.wrongDestination.rawValue
     /// The flight has departed.
     public static let flightDeparted = CommandReply.Code.flightDeparted.rawValue
     /// The flight has too few free seats.
     public static let flightFull = CommandReply.Code.flightFull.rawValue
-    /// The flight has another origin than the booking's flight.
+    /// The new flight has a different origin than the booking's flight.
     public static let wrongOrigin = SaleRefusal.wrongOrigin.rawValue
     /// The flight's sale has ended.
     public static let saleClosed = SaleRefusal.saleClosed.rawValue
-    /// The flight costs more than the booking. Use a ``TripExchange``.
+    /// The new flight costs more than the booking. Use a `TripExchange` instead.
     public static let priceChanged = SaleRefusal.priceChanged.rawValue
-    /// The publisher holds too many seats.
+    /// The publisher would hold more seats than the setting `HOLD_MAX_SEATS` allows.
     public static let tooManyHolds = SaleRefusal.tooManyHolds.rawValue
-    /// A flight can't have fewer seats than are taken.
+    /// The flight would have fewer seats than are taken or held.
     public static let seatsBelowTaken = CommandReply.Code.seatsBelowTaken.rawValue
-    /// A flight's route can't change while seats are taken.
+    /// A flight's destination or origin cannot change while seats are taken or held.
     public static let seatsTaken = CommandReply.Code.seatsTaken.rawValue
     /// The assistant does not understand the question; see `suggestions`.
     public static let notUnderstood = CommandReply.Code.notUnderstood.rawValue

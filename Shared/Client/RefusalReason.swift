@@ -1,5 +1,5 @@
-/// Why a server has refused a connection or an operation. RabbitMQ uses the same reply codes for different reasons, so
-/// only the text of the error tells them apart.
+/// The reason why a server has refused a connection or an operation. RabbitMQ uses the same reply codes for different
+/// reasons, so the reason is inferred from the text of the error.
 package enum RefusalReason {
     /// A limit of connections, channels or queues.
     case limit

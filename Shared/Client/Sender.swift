@@ -2,17 +2,19 @@ import CarameloAMQP
 import CarameloContract
 import CarameloLocking
 
-/// The client's identity at the broker, which decides the `user_id` and the routing key of its messages.
+/// The client's identity at the broker, which determines the `user_id` and the routing key of each message.
 ///
-/// A publisher's login books under its own name, and uses the keys that end in that name. With a shared login, such as
-/// `upstream`, the publisher is the client's name. Requests then carry no `user_id`, which would override that name.
+/// A publisher's login books under its own name, and uses the routing keys that end with that name. With a shared
+/// login, such as `upstream`, the publisher is the client's name. Requests then omit `user_id`, because the services
+/// would prefer it to that name.
 final class Sender: Sendable {
     private struct State {
         /// Whether the broker has this login's publisher queue; nil until that has been checked.
         var hasOwnQueue: Bool?
-        /// A broker that authenticates by token or certificate refuses the login as `user_id`.
+        /// Whether the broker has refused the login as `user_id`, as it does if it authenticates by token or
+        /// certificate.
         var isLoginRefused = false
-        /// For each plain key, the form to try first, because the broker has refused the other.
+        /// The form to try first for each plain routing key, after the broker has refused the other form.
         var preferredKeys: [String: String] = [:]
     }
 
@@ -20,15 +22,18 @@ final class Sender: Sendable {
     private let name: String
     private let state: Locked<State>
 
-    /// Logins that never belong to a publisher. Checking them would only put an error into the broker's log.
+    /// The logins that never belong to a publisher. Inspecting their queues would only add an error to the broker's
+    /// log.
     private static let sharedLogins = ["guest", "upstream", "operator"]
-    /// The commands that store their publisher with a booking or a hold. A request finds only its publisher's holds.
+    /// The commands that store their publisher with a booking or a hold. A request can use only the holds of its own
+    /// publisher, so all these commands must have the same publisher.
     private static let keysThatStorePublisher = [
         RoutingKey.bookingRequest, RoutingKey.bookingGroup, RoutingKey.bookingRecord, RoutingKey.seatsHold,
         RoutingKey.seatsRelease,
     ]
 
-    /// - Parameter isService: whether the client belongs to one of our services, whose login is never a publisher's.
+    /// - Parameter isService: whether the client belongs to one of Caramelo's services, whose login is never a
+    ///   publisher's.
     init(login: String, name: String, isService: Bool) {
         self.login = login
         self.name = name
@@ -36,7 +41,7 @@ final class Sender: Sendable {
         state = Locked(State(hasOwnQueue: isNeverPublisher ? false : nil))
     }
 
-    /// The queue that `helm/publishers` makes with a publisher's user.
+    /// Returns the name of the queue that `helm/publishers` creates together with a publisher's user.
     static func queue(of publisher: String) -> String { publisher + ".outcomes" }
 
     var hasOwnQueue: Bool? {
@@ -52,8 +57,8 @@ final class Sender: Sendable {
         keysThatStorePublisher.contains(message.routingKey) || RoutingKey.hasPublisherForm(message.routingKey)
     }
 
-    /// Whether a shared login must leave out `user_id`, so that the client's name is the message's publisher. An
-    /// exchange needs that name only to find its hold.
+    /// Whether a shared login must omit `user_id`, so that the client's name becomes the message's publisher. A
+    /// `trip.exchange` needs that name only if it uses a hold.
     private static func usesPublisherName(_ message: ClientMessage) -> Bool {
         guard message.routingKey == RoutingKey.tripExchange else {
             return keysThatStorePublisher.contains(message.routingKey)
@@ -62,7 +67,7 @@ final class Sender: Sendable {
         return replacements.contains { $0.request.valid?.holdID != nil }
     }
 
-    /// The message as it is published now.
+    /// Returns the message with the `user_id` and the routing key that currently apply.
     func publication(of message: ClientMessage, replyTo: String?) -> Publication {
         let publication = message.publication(by: name, replyTo: replyTo)
         guard message.isOwnCommand else { return publication }
@@ -75,18 +80,20 @@ final class Sender: Sendable {
             sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? defaultKey)
     }
 
-    /// The same message with the other form of its key, which is tried first from now on. Users created before 0.3 may
-    /// use only the plain keys, and later ones only the keys with their name. An operator may change that at any time.
-    /// - Returns: nil if there is no other form.
+    /// Returns a refused message with the other form of its routing key, and prefers that form from now on.
+    ///
+    /// Users that were created before release 0.3 may use only the plain keys, and later users only the keys with their
+    /// name. An operator can change these permissions at any time.
+    /// - Returns: nil if the key has no other form.
     func withOtherKey(_ refused: Publication) -> Publication? {
-        // The type is the key that the caller has given.
+        // The message's `type` is the plain routing key that the caller has given.
         guard isPublisher, let plain = refused.message.type, RoutingKey.hasPublisherForm(plain) else { return nil }
         let other = refused.routingKey == plain ? RoutingKey.own(plain, of: login) : plain
         state.withLock { $0.preferredKeys[plain] = other }
         return Publication(refused.message, to: refused.exchange, routingKey: other)
     }
 
-    /// The same message without `user_id`. All later messages leave it out too.
+    /// Returns a refused message without its `user_id`, and omits `user_id` from all later messages.
     func withoutLogin(_ refused: Publication) -> Publication {
         state.withLock { $0.isLoginRefused = true }
         var message = refused.message

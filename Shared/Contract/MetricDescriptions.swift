@@ -1,7 +1,7 @@
 /// The descriptions of the metrics. Operators rely on the metrics, so they are part of the contract.
 package enum MetricDescriptions {
-    /// The description of each metric, by its label. Prometheus reads it from the `# HELP` lines, and swift-metrics has
-    /// no place for it.
+    /// The text of each metric's `# HELP` line, keyed by the metric's label. The texts are kept here because
+    /// swift-metrics has no API for descriptions.
     package static let all = [
         "messaging.client.consumed.messages": "Messages handled and acknowledged.",
         "messaging.client.operation.duration": "Time from publishing a batch of messages to the last confirm.",

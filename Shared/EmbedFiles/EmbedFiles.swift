@@ -1,14 +1,16 @@
 import Foundation
 import PackagePlugin
 
-/// Compiles a module's other files into it as texts: `Comments/words.tsv` becomes `Embedded.words_tsv`.
+/// A build plugin that compiles a module's resource files into string constants. For example, `Comments/words.tsv`
+/// becomes `Embedded.words_tsv`.
 ///
-/// SwiftPM's own `embedInCode` writes arrays of numbers, for which the compiler needs a second every 4 kB.
+/// SwiftPM's own `embedInCode` generates arrays of numbers, which take the compiler a second for every 4 kB.
 @main
 struct EmbedFiles: BuildToolPlugin {
     private static let kinds = ["css", "js", "json", "lua", "sql", "svg", "tsv"]
 
-    /// Its arguments are the Swift file to write, then the files to embed.
+    /// The shell script that generates the source. Its arguments are the Swift file to write, and then the files to
+    /// embed.
     private static let script = #"""
         exec >"$0"
         echo 'enum Embedded {'

@@ -8,7 +8,6 @@ import Synchronization
 @usableFromInline package struct Locked<Value>: ~Copyable, Sendable {
     @usableFromInline let mutex: Mutex<Value>
 
-    /// A lock around this value.
     package init(_ value: consuming sending Value) { mutex = Mutex(value) }
 
     /// Runs `body` with exclusive access to the value.

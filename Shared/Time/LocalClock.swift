@@ -52,26 +52,26 @@ package struct LocalClock: Sendable {
     /// The local date and time of day at a time.
     package func wallTime(_ time: Timestamp) -> WallTime { WallTime(time, offset: offset(at: time)) }
 
-    /// The times at which the clocks show a reading, in order. There are none if the clocks skip the reading, and two
-    /// if they go back.
-    /// - Parameter reading: the date and the time of day, as if they were in UTC.
+    /// Returns the times at which the zone's clocks show a local time, in ascending order. There is no such time if the
+    /// clocks skip it, and there are two if the clocks are set back over it.
+    /// - Parameter localTime: the date and the time of day, encoded as if they were in UTC.
     package func times(showing localTime: Timestamp) -> [Timestamp] {
         let offsets = Set([-86_400, 0, 86_400].map { offset(at: localTime.advanced(bySeconds: $0)) })
         return offsets.filter { offset(at: localTime.advanced(bySeconds: -$0)) == $0 }
             .map { localTime.advanced(bySeconds: -$0) }.sorted()
     }
 
-    /// When a local day begins.
+    /// Returns the time at which a local day begins.
     package func start(of day: Day) -> Timestamp {
         let midnight = Timestamp(milliseconds: Int64(day.daysSince1970) * 86_400_000)
-        // The clocks may change between the two midnights.
+        // The offset may change between midnight in UTC and local midnight, so apply it a second time.
         let guess = midnight.advanced(bySeconds: -offset(at: midnight))
         let start = midnight.advanced(bySeconds: -offset(at: guess))
         // Where the clocks go forward at midnight, as in Chile, the day has no midnight.
         return self.day(of: start) < day ? guess : start
     }
 
-    /// The time from the beginning of the first day until the end of the last.
+    /// Returns the time range from the beginning of the first day to the end of the last day.
     package func time(of days: ClosedRange<Day>) -> Range<Timestamp> {
         start(of: days.lowerBound)..<max(start(of: days.upperBound.advanced(by: 1)), start(of: days.lowerBound))
     }

@@ -12,9 +12,11 @@ struct RecurringRule: Sendable {
         }
 
         let date: Date
+        /// The local time of the change, in seconds after midnight.
         let seconds: Int
     }
 
+    /// The offset of standard time, in seconds ahead of UTC.
     private let standard: Int
     private var daylight: (offset: Int, start: Change, end: Change)?
 
@@ -28,7 +30,7 @@ struct RecurringRule: Sendable {
         daylight = (Self.seconds(Self.offsetText(&zones)).map(-) ?? standard + 3_600, start, end)
     }
 
-    /// How many seconds the clocks are ahead of UTC.
+    /// Returns how many seconds the clocks are ahead of UTC at a Unix time.
     func offset(atSecond time: Int) -> Int {
         guard let daylight else { return standard }
         let year = Day(of: Timestamp(milliseconds: Int64(time) * 1_000)).year
@@ -45,7 +47,7 @@ struct RecurringRule: Sendable {
         return latest.offset
     }
 
-    /// The days since 1970; nil for a year that ``Day`` does not have.
+    /// Returns the date of a change as days since 1970; nil for a year outside the range of ``Day``.
     private static func day(_ date: Change.Date, in year: Int) -> Int? {
         switch date {
         case .weekday(let weekday, let week, let month):
@@ -60,7 +62,8 @@ struct RecurringRule: Sendable {
         }
     }
 
-    /// Removes an abbreviation, such as `CET` or `<-05>`, and the offset behind it. Returns the offset.
+    /// Removes a zone abbreviation, such as `CET` or `<-05>`, and the offset after it from the front of `text`. Returns
+    /// the offset.
     private static func offsetText(_ text: inout Substring) -> Substring {
         text = text.first == "<" ? text.drop { $0 != ">" }.dropFirst() : text.drop(while: \.isLetter)
         let offset = text.prefix { !$0.isLetter && $0 != "<" }
@@ -68,7 +71,7 @@ struct RecurringRule: Sendable {
         return offset
     }
 
-    /// Reads `2`, `-1` or `5:45`.
+    /// Parses a duration of the form `2`, `-1` or `5:45` into seconds.
     private static func seconds(_ text: Substring) -> Int? {
         let numbers = text.split(separator: ":").map { Int16($0).map { abs(Int($0)) } }
         guard (1...3).contains(numbers.count), !numbers.contains(nil) else { return nil }

@@ -6,21 +6,22 @@ import FoundationEssentials
 struct ZoneRules: Sendable {
     /// The seconds since 1970 at which the offset changes, in ascending order.
     private var transitions: [Int] = []
-    /// The offset from each transition on.
+    /// The offset in seconds that applies from the transition with the same index.
     private var offsets: [Int] = []
     private let firstOffset: Int
-    /// Applies from the last transition on.
+    /// The rule that applies from the last transition on.
     private let future: RecurringRule?
 
     private static let headerSize = 44
 
-    /// Nil if the file is missing or is not a time zone. The database also contains tables and folders.
+    /// Fails if the file is missing or is not a zone file. The database's folder also contains tables and subfolders.
     init?(path: String) {
         guard let data = FileManager.default.contents(atPath: path) else { return nil }
         self.init(Array(data))
     }
 
-    /// A file has the same data twice: with times of 32 bits, which this skips, and with times of 64 bits.
+    /// Parses a TZif file. The file has two data blocks: the first, with 32-bit times, is skipped, and the second, with
+    /// 64-bit times, is read.
     init?(_ bytes: [UInt8]) {
         guard let old = Block(in: bytes, at: 0, timeSize: 4), let block = Block(in: bytes, at: old.end, timeSize: 8)
         else { return nil }
@@ -39,7 +40,7 @@ struct ZoneRules: Sendable {
         if future == nil, !footer.isEmpty { return nil }
     }
 
-    /// How many seconds the clocks are ahead of UTC.
+    /// Returns how many seconds the clocks are ahead of UTC at a Unix time.
     func offset(atSecond time: Int) -> Int {
         var (passed, end) = (0, transitions.count)
         while passed < end {
@@ -50,12 +51,12 @@ struct ZoneRules: Sendable {
         return passed == 0 ? firstOffset : offsets[passed - 1]
     }
 
-    /// A signed big-endian integer.
+    /// Reads a signed big-endian integer of `size` bytes.
     private static func integer(_ bytes: [UInt8], at start: Int, size: Int) -> Int {
         bytes[start + 1..<start + size].reduce(Int(Int8(bitPattern: bytes[start]))) { $0 << 8 | Int($1) }
     }
 
-    /// The position and the counts of a block of data.
+    /// The byte range of a data block, and its numbers of transitions and local time types.
     private struct Block {
         let start: Int
         let end: Int

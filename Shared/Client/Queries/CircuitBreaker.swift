@@ -1,6 +1,7 @@
 import CarameloLocking
 
-/// Fails queries at once for a while after a query got no reply, so that not every caller waits for its own timeout.
+/// Makes queries fail immediately for a while after a query got no reply, so that each caller does not have to wait for
+/// its own timeout.
 package final class CircuitBreaker: Sendable {
     private struct Outage {
         let start: ContinuousClock.Instant
@@ -8,7 +9,8 @@ package final class CircuitBreaker: Sendable {
         let error: ClientError
     }
 
-    /// Failures that are further apart belong to different outages. The longest retry delay is 10 minutes.
+    /// Failures that are further apart than this belong to different outages. The value exceeds the longest retry
+    /// delay, which is 10 minutes.
     private static let outageSeparation = Duration.seconds(900)
 
     private let pause: Duration

@@ -1,7 +1,8 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Queries a service on behalf of another service or of a command, with a time limit and one type for all failures.
+/// Sends queries on behalf of a service or a command-line command. It applies a time limit, and reports every failure
+/// as a ``QueryFailure``.
 package struct QueryClient: Sendable {
     private enum Caller {
         case service(timeout: Duration)
@@ -23,10 +24,10 @@ package struct QueryClient: Sendable {
         self.breaker = breaker
     }
 
-    /// A client for a command, on the command's connection.
+    /// Creates a client for a command-line command, on the command's connection.
     /// - Parameters:
     ///   - deadline: applies to all queries together.
-    ///   - scope: limits the queries to one publisher's bookings.
+    ///   - scope: restricts the queries to one publisher's bookings.
     package init(_ connection: BookingClient, deadline: ContinuousClock.Instant, scope: PublisherScope?) {
         self.connection = connection
         caller = .command(deadline: deadline, scope: scope)
@@ -87,7 +88,8 @@ package struct QueryClient: Sendable {
         }
     }
 
-    /// Throws if the login is a publisher's and the query is not for publishers. Sending would close the connection.
+    /// Throws if the login is a publisher's, and publishers may not send the query. Sending it would make the broker
+    /// close the connection.
     private func checkPermission(for key: String) async throws(ClientError) {
         guard try await connection.publisher() != nil, !RoutingKey.hasPublisherForm(key),
             RouteTable.find(key)?.route.senders.contains(.publisher) == false

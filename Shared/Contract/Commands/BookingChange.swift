@@ -1,24 +1,30 @@
-/// The command `booking.change`: corrects a confirmed booking. Its number, price, points and day of sale stay.
+/// The command `booking.change`, which corrects a confirmed booking.
+///
+/// Set at least one of the name, e-mail address, flight, phone number and language. The booking keeps its number,
+/// price, loyalty points and date of sale. To change a field that affects the price, use ``TripExchange``.
 public struct BookingChange: TableMessage {
-    /// The booking.
+    /// The request id of the booking to change.
     public var requestID = ""
-    /// The corrected name.
+    /// The new name of the passenger, 1 to 200 code points; nil keeps the current name.
     public var passengerName: String?
-    /// The corrected address.
+    /// The new e-mail address; nil keeps the current address.
     public var email: String?
-    /// Another flight to the same destination.
+    /// The id of a flight to which the booking moves; nil keeps the current flight. Both flights must have the same
+    /// destination.
     public var flightID: String?
-    /// Orders the changes. A change is superseded unless its revision is greater than the stored one.
+    /// The publisher's version number of this change, which keeps a delayed change from overwriting a newer change. A
+    /// field is changed only if this number is greater than the field's stored revision. Nil skips that check.
     public var revision: Int?
-    /// The passenger's phone number, up to 32 characters. An unusable value is ignored.
+    /// The new phone number, up to 32 characters; nil keeps the current number. An unusable value is ignored.
     public var phone: String?
-    /// The language of the passenger's mails: `es` or `en`. An unusable value is ignored.
+    /// The new language of the passenger's mails, `es` or `en`; nil keeps the current language. An unusable value is
+    /// ignored.
     public var language: String?
 
-    /// A change without fields.
+    /// Creates an empty change. Set ``requestID`` and at least one new value before you send the change.
     public init() {}
 
-    /// A change of one booking.
+    /// Creates a change of the booking with this request id. A nil argument leaves that field of the booking as it is.
     public init(
         requestID: String, passengerName: String? = nil, email: String? = nil, flightID: String? = nil,
         revision: Int? = nil
@@ -30,7 +36,7 @@ public struct BookingChange: TableMessage {
         self.revision = revision
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("passenger_name", \Self.passengerName, Rules.passengerName),
@@ -41,46 +47,49 @@ public struct BookingChange: TableMessage {
         MessageField("language", lenient: \Self.language, Rules.mailLanguage),
     ]
 
-    /// Reads a body, which must change something.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if the change sets no field.
     public static func read(_ body: [UInt8]) throws(CommandError) -> BookingChange {
         try readFields(body) { change, fields in change.requireValue(&fields) }
     }
 
-    /// Reports a change that sets no field.
+    /// Adds a problem to `fields` if the change sets no field.
     func requireValue(_ fields: inout Fields) {
         guard [passengerName, email, flightID, phone, language].allSatisfy({ $0 == nil }) else { return }
         fields.report("passenger_name", "is missing, as are email and flight_id: nothing would change", .missing)
     }
 }
 
-/// The event `booking.changed`: all fields of `booking.confirmed` with their current values, and what has changed.
+/// The event `booking.changed`, which reports a change to a confirmed booking. It has all fields of `booking.confirmed`
+/// with their current values, and the previous values of the changed fields.
 public struct BookingChanged: Event {
-    /// Why a confirmed booking has changed. Later reasons get no case: see ``BookingChanged/rawReason``.
+    /// The cause of a change. Reasons that later releases add have no case: see ``BookingChanged/rawReason``.
     public enum Reason: String, Codable, Sendable, CaseIterable {
-        /// By `booking.change`.
+        /// A `booking.change` or `trip.change` has requested the change.
         case requested
-        /// Its flight has another departure.
+        /// The booking's flight has a new departure time.
         case flightRescheduled = "flight_rescheduled"
-        /// Its flight was cancelled, and it has a seat on another one.
+        /// The booking's flight was cancelled, and the passenger was moved to another flight.
         case flightCancelled = "flight_cancelled"
     }
 
-    /// What was there before; only what has changed.
+    /// The values of a booking before a change. A property is nil if its value has not changed.
     public struct Before: Codable, Sendable, Equatable {
-        /// The passenger's name.
+        /// The passenger's previous name.
         public var passengerName: String?
-        /// The address.
+        /// The previous e-mail address.
         public var email: String?
-        /// The flight.
+        /// The id of the previous flight.
         public var flightID: String?
-        /// The flight's departure.
+        /// The previous departure time.
         public var departsAt: Timestamp?
-        /// The phone number. Only a booking's history has the value; the event only names the field.
+        /// The previous phone number. Only a booking's history has this value; the event lists `phone` in
+        /// ``BookingChanged/changed`` without it.
         public var phone: String?
-        /// The language of the mails.
+        /// The previous language of the passenger's mails.
         public var language: String?
 
-        /// Nothing.
+        /// Creates a value in which all properties are nil.
         public init() {}
 
         private enum CodingKeys: String, CodingKey {
@@ -92,24 +101,24 @@ public struct BookingChanged: Event {
         }
     }
 
-    /// The booking as it is now.
+    /// The booking after the change.
     public private(set) var booking: BookingOutcome
-    /// When its flight departs; nil without a flight.
+    /// The current departure time of the booking's flight; nil if the booking has no flight.
     public let departsAt: Timestamp?
-    /// Grows with each change of a booking, from 1. Gaps are possible.
+    /// The sequence number of the change. It starts at 1 for each booking and increases, possibly with gaps.
     public let change: Int
-    /// The names of the fields that have changed.
+    /// The JSON names of the changed fields, such as `flight_id`.
     public let changed: [String]
-    /// Why, as on the wire.
+    /// The `reason` field as it was received. Compare it with the constants of `RawReason` in CarameloClient.
     public let rawReason: String
-    /// ``rawReason`` as a case. An unknown reason reads as `requested`, the only case that says nothing about the
-    /// flight.
+    /// The cause of the change. An unknown ``rawReason`` maps to `requested`, because the other cases would claim that
+    /// something has happened to the flight.
     public var reason: Reason { Reason(rawValue: rawReason) ?? .requested }
-    /// Their former values.
+    /// The previous values of the changed fields.
     public let before: Before
 
-    /// A change of a booking.
-    /// - Parameter booking: its booking.confirmed, with the present values.
+    /// Creates the event for a change. `booking` is the booking's confirmation, updated with the new values.
+    /// ``changed`` is derived from the properties of `before` that are not nil.
     public init(
         _ booking: BookingOutcome, at time: Timestamp, departsAt: Timestamp?, change: Int, reason: Reason,
         before: Before
@@ -128,20 +137,20 @@ public struct BookingChanged: Event {
         ].filter(\.1).map(\.0)
     }
 
-    /// The event with the id that it has in that epoch: see ``BookingEvent``.
+    /// Returns the event with the id that it has in `epoch`: see `BookingEvent`.
     package func inEpoch(_ epoch: Int?) -> BookingChanged {
         var event = self
         event.booking = booking.inEpoch(epoch)
         return event
     }
 
-    /// `booking.changed`
+    /// The event's name, `booking.changed`.
     public var event: String { booking.event }
-    /// Of the request and the number of the change.
+    /// The id by which listeners deduplicate the event. It derives from the request id and the number of the change.
     public var eventID: String { booking.eventID }
-    /// When it was changed.
+    /// The time of the change.
     public var occurredAt: Timestamp { booking.occurredAt }
-    /// Whether its numbers are within their bounds.
+    /// Whether the booking's numbers are within their limits, and ``change`` is positive.
     public var isInRange: Bool { booking.isInRange && change > 0 }
 
     private enum CodingKeys: String, CodingKey {
@@ -149,7 +158,8 @@ public struct BookingChanged: Event {
         case change, changed, reason, before
     }
 
-    /// Reads the booking's fields and its own from one object.
+    /// Decodes the event from a single object that also has the booking's fields. Only the decoder of ``JSON`` is
+    /// supported.
     public init(from decoder: any Decoder) throws {
         booking = try BookingOutcome(from: decoder)
         let container = try decoder.container(keyedBy: CodingKeys.self)
@@ -160,7 +170,7 @@ public struct BookingChanged: Event {
         before = try container.decodeIfPresent(Before.self, forKey: .before) ?? Before()
     }
 
-    /// Writes the booking's fields and its own into one object.
+    /// Encodes the event as a single object that also has the booking's fields.
     public func encode(to encoder: any Encoder) throws {
         try booking.encode(to: encoder)
         var container = encoder.container(keyedBy: CodingKeys.self)

@@ -1,17 +1,19 @@
-/// The command `booking.group`: books all of its requests, or none.
+/// The command `booking.group`, which books several requests together: either all of them or none. The reply is a
+/// ``GroupAnswer``.
 public struct BookingGroup: Encodable, Sendable, Equatable {
-    /// How many requests a group has.
+    /// The permitted number of requests in a group.
     public static let sizes = 1...50
 
-    /// The idempotency key of the group. It follows the same rule as a `request_id`.
+    /// The idempotency key of the group: 1 to 64 characters of `A–Z a–z 0–9 . _ -`.
     public let groupID: String
-    /// In the order in which they take seats.
+    /// The requests, in the order in which they take seats.
     public let requests: [ReceivedRequest]
 
     static let fieldNames = ["group_id", "requests"]
 
-    /// Reads a body. A request with other problems than its id is rejected later, together with the rest of the group.
-    /// - Throws: also if one of the requests has no usable id.
+    /// Parses a message body. A request with invalid fields stays in the group, so that booking-intake can reject all
+    /// requests together.
+    /// - Throws: ``CommandError`` if the group id or the list is invalid, or if a request has no valid `request_id`.
     public static func read(_ body: [UInt8]) throws(CommandError) -> BookingGroup {
         var fields = try Fields.of(body, named: fieldNames)
         let groupID = fields.required("group_id", Rules.requestID)
@@ -29,7 +31,7 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
         return try fields.result(BookingGroup(groupID: groupID, requests: requests))
     }
 
-    /// A stable hash of the requests. Releases up to 0.4 recognise a duplicate group by this hash.
+    /// A stable hash of the requests and their order. Releases up to 0.4 recognise a duplicate group by this hash.
     public var contentHash: Int {
         var hash = ContentHash()
         for request in requests {
@@ -39,7 +41,7 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
         return hash.value
     }
 
-    /// Writes the id and the requests.
+    /// Encodes the fields `group_id` and `requests`.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: FieldName.self)
         try container.encode(groupID, forKey: FieldName(stringValue: "group_id"))
@@ -48,35 +50,37 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
 }
 
 extension BookingGroup {
-    /// A group to send. booking-intake validates the requests.
+    /// Creates a group of 1 to 50 requests. The requests are validated by booking-intake, not by this initializer.
     public init(groupID: String, requests: [BookingRequest]) {
         self.init(groupID: groupID, requests: requests.map(ReceivedRequest.init(unchecked:)))
     }
 }
 
-/// The reply to `booking.group`.
+/// The reply to `booking.group`, with the status of each booking. A rejected group also gets this reply.
 public struct GroupAnswer: Codable, Sendable, Equatable {
-    /// A booking of the group.
+    /// The state of one booking of a group or an exchange.
     public struct Line: Codable, Sendable, Equatable {
-        /// The request.
+        /// The request id, which identifies the booking in commands and queries.
         public let requestID: String
-        /// The booking's number; absent in the replies of releases up to 0.5.
+        /// The number that Caramelo has assigned to the booking; nil in the replies of releases up to 0.5.
         public package(set) var bookingNumber: Int?
-        /// What became of it.
+        /// The booking's current status.
         public let status: BookingLine.Status
-        /// In minor units; absent unless it was confirmed.
+        /// The total price in minor units; nil unless the booking was confirmed.
         public let totalPrice: Int?
-        /// Why it was rejected, as on the wire; absent unless it was rejected.
+        /// The `reason` field as it was received: why the request was rejected, or why the booking was cancelled
+        /// without a request to cancel it. Nil otherwise.
         public package(set) var rawReason: String?
-        /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
+        /// The actual total price in minor units, which differs from the request's `expected_total`; nil unless the
+        /// reason is `price_changed`.
         public package(set) var currentTotal: Int?
-        /// What is wrong with the request; only with the reason `invalid_request`. If the problems of all lines exceed
-        /// the size of a message, the last lines have none, and `query.booking` returns them.
+        /// The invalid fields of the request; nil unless the reason is `invalid_request`. If the problems of all
+        /// requests do not fit into a message, the last lines have none; fetch those with a ``BookingQuery``.
         public package(set) var problems: [Problem]?
-        /// ``rawReason`` as a case; nil if it is absent or unknown.
+        /// The case for ``rawReason``; nil if that property is nil, or has a value without a case in this version.
         public var reason: BookingOutcome.Reason? { rawReason.flatMap(BookingOutcome.Reason.init) }
 
-        /// A booking as it is now.
+        /// Creates a line without a booking number and without problems.
         public init(requestID: String, status: BookingLine.Status, totalPrice: Int?, reason: BookingOutcome.Reason?) {
             self.requestID = requestID
             self.status = status
@@ -95,14 +99,14 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
         }
     }
 
-    /// The group.
+    /// The id of the group, as in the command.
     public let groupID: String
-    /// In the order of the requests.
+    /// The bookings, in the order of the requests.
     public let bookings: [Line]
-    /// The fields of the group and of its requests that had no effect; absent if there are none.
+    /// The names of the fields of the group and its requests that had no effect; nil if there are none.
     public package(set) var ignored: [String]?
 
-    /// A group as it is now.
+    /// Creates a reply without ignored fields.
     public init(groupID: String, bookings: [Line]) {
         self.groupID = groupID
         self.bookings = bookings
@@ -114,17 +118,17 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
     }
 }
 
-/// The command `booking.group_cancel`: cancels all bookings of a group.
+/// The command `booking.group_cancel`, which cancels all bookings of a group in one transaction.
 public struct GroupCancel: TableMessage {
-    /// The group to cancel.
+    /// The ``BookingGroup/groupID`` of the group to cancel.
     public var groupID = ""
 
-    /// A message without fields.
+    /// Creates an empty command. Set ``groupID`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a command that cancels the group with this id.
     public init(groupID: String) { self.groupID = groupID }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("group_id", required: \Self.groupID, Rules.requestID)]
 }

@@ -1,31 +1,31 @@
-/// The command `booking.record`: backfills a booking that another system has confirmed, so that reports and forecasts
-/// include it.
+/// The command `booking.record`, which backfills a booking that another system has confirmed, so that reports and
+/// forecasts include it. The booking takes no seat, and nobody is notified.
 public struct BookingRecord: Encodable, Sendable, Equatable {
-    /// The fields of a `booking.request`. Its flight and its expiry time are ignored.
+    /// The passenger and the destination. The request's flight and expiry time have no effect.
     public let request: BookingRequest
-    /// When it was confirmed.
+    /// The time at which the other system confirmed the booking. It must not be in the future.
     public let confirmedAt: Timestamp
-    /// The amounts as they were.
+    /// The amounts that the other system charged.
     public let price: Price
-    /// The hash by the rules of 0.2 and 0.3, which read neither other spellings nor typed values; nil if it equals
-    /// ``contentHash``, or if they refused the record.
+    /// The content hash as releases 0.2 and 0.3 computed it; they read neither alternative field spellings nor kombu's
+    /// typed values. Nil if that hash equals ``contentHash``, or if those releases refused the record.
     package private(set) var literalHash: Int?
-    /// What is wrong with fields that 0.2 and 0.3 did not read. Such a record must not be stored. It is read
-    /// nevertheless, because they may have stored it.
+    /// The problems of fields that releases 0.2 and 0.3 did not read. A record with problems must not be stored. It is
+    /// still returned, because it may be a duplicate of a record that those releases have stored.
     package private(set) var problems: [Problem] = []
 
     static let fieldNames =
         BookingRequest.hashedFields.map(\.name) + ["confirmed_at", "base_fare", "discount", "tax", "pet_tax"]
 
-    /// Checks nothing: ``read(_:now:)`` does.
+    /// Creates a record. The values are validated by booking-intake, not by this initializer.
     public init(request: BookingRequest, confirmedAt: Timestamp, price: Price) {
         self.request = request
         self.confirmedAt = confirmedAt
         self.price = price
     }
 
-    /// Reads a body.
-    /// - Parameter now: the latest allowed time of confirmation.
+    /// Parses and validates a message body. `now` is the latest permitted time of confirmation.
+    /// - Throws: ``CommandError`` if the body is not a JSON object, or a field is invalid.
     public static func read(_ body: [UInt8], now: Timestamp = .now) throws(CommandError) -> BookingRecord {
         var fields = try Fields.of(body, named: fieldNames)
         var literalFields = Fields(fields.object)
@@ -64,7 +64,8 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
         return try fields.result(BookingRecord(request: request, confirmedAt: confirmedAt, price: price))
     }
 
-    /// A stable hash of everything but the `request_id`. It tells a duplicate from a different record with the same id.
+    /// A stable hash of the record without its request id. It distinguishes a duplicate from a different record with
+    /// the same id.
     public var contentHash: Int {
         request.hash(and: [
             "record", "\(confirmedAt.milliseconds)", "\(price.baseFare)", "\(price.discount)", "\(price.tax)",
@@ -80,7 +81,7 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
         case petTax = "pet_tax"
     }
 
-    /// Encodes the request's fields and its own in one object.
+    /// Encodes the request's fields, the time of confirmation and the amounts as a single object.
     public func encode(to encoder: any Encoder) throws {
         try request.encode(to: encoder)
         var container = encoder.container(keyedBy: CodingKeys.self)

@@ -1,36 +1,46 @@
-/// The command `booking.request`, valid and normalised.
+/// The command `booking.request`, which books one passenger. The result is a ``BookingOutcome``.
+///
+/// Sending the same request again is safe: it is stored only once under its ``requestID``.
 public struct BookingRequest: FieldTable {
-    /// The idempotency key: 1 to 64 characters of `A–Z a–z 0–9 . _ -`.
+    /// The idempotency key, which also identifies the booking in later commands and queries: 1 to 64 characters of
+    /// `A–Z a–z 0–9 . _ -`. It must be unique across all publishers.
     public var requestID = ""
-    /// 1 to 200 code points.
+    /// The passenger's name: 1 to 200 code points, and not only white space.
     public var passengerName = ""
-    /// Whole years, 0 to 130.
+    /// The passenger's age in whole years, 0 to 130.
     public var passengerAge = 0
-    /// Trimmed, with its original upper and lower case. Use ``customerKey`` to compare addresses.
+    /// The customer's e-mail address, up to 254 code points. Parsing trims white space and keeps the letter case, so
+    /// use ``customerKey`` to compare addresses.
     public var email = ""
-    /// In NFC; 1 to 100 code points as it was sent.
+    /// The name of a registered destination, 1 to 100 code points. Names are case-sensitive, and are compared in
+    /// Unicode NFC.
     public var destination = ""
-    /// False unless the request says otherwise.
+    /// Whether the passenger travels with a pet, which adds the destination's pet tax to the price.
     public var hasPet = false
-    /// False unless the request says otherwise.
+    /// Whether the promotion applies, which deducts 10 % of the base fare.
     public var hasPromotion = false
-    /// 1 to 100 code points; nil for any flight.
+    /// The id of the flight on which to take a seat, 1 to 100 code points. With nil, the booking has no seat; an
+    /// installation with `REQUIRE_FLIGHT=1` rejects such a request.
     public var flightID: String?
-    /// The request is rejected if it is accepted after this time.
+    /// The deadline of the request. If booking-intake processes the request later, it is rejected with `expired`. Nil
+    /// means no deadline.
     public var expiresAt: Timestamp?
-    /// The request is rejected with `price_changed` if its total price would differ from this amount.
+    /// The total price that the customer has accepted, in minor units. If the price differs, the request is rejected
+    /// with `price_changed`. Nil accepts any price.
     public var expectedTotal: Int?
-    /// A ``SeatHold`` of the same publisher, from which the request takes its seat and its fare.
+    /// The id of a ``SeatHold`` of the same publisher, from which the request takes its seat and its fare. A hold that
+    /// is unknown, expired or used up is ignored.
     public var holdID: String?
     /// The passenger's phone number, up to 32 characters. An unusable value is ignored.
     public var phone: String?
     /// The language of the passenger's mails: `es` or `en`. An unusable value is ignored.
     public var language: String?
 
-    /// A message without fields.
+    /// Creates an empty request. Set the request id, the passenger, the e-mail address and the destination before you
+    /// send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a request for one passenger. Set the optional properties afterwards to use a hold or a firm price.
     public init(
         requestID: String, passengerName: String, passengerAge: Int, email: String, destination: String,
         hasPet: Bool = false, hasPromotion: Bool = false, flightID: String? = nil, expiresAt: Timestamp? = nil
@@ -46,23 +56,24 @@ public struct BookingRequest: FieldTable {
         self.expiresAt = expiresAt
     }
 
-    /// The e-mail address in lower case, the form in which addresses are compared.
+    /// The e-mail address in lower case, which is the form in which addresses are compared.
     public var customerKey: String { email.lowercased() }
 
-    /// A stable hash that tells a duplicate from a different request with the same id. It leaves out `request_id`,
-    /// `expected_total`, `hold_id`, `phone` and `language`.
+    /// A stable hash that distinguishes a duplicate from a different request with the same id. It excludes
+    /// `request_id`, `expected_total`, `hold_id`, `phone` and `language`.
     ///
-    /// It covers the normalised fields. So these make no difference: white space, the order of members, `9.0` for `9`,
-    /// the spelling of names, unknown fields, another UTC offset for the same time, and the case of the e-mail address.
+    /// The hash covers normalised values. It therefore does not depend on white space in the JSON, the order of
+    /// members, `9.0` instead of `9`, the spelling of field names, unknown fields, the UTC offset of a time, or the
+    /// letter case of the e-mail address.
     public var contentHash: Int { hash() }
 
-    /// The fields of a request.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = hashedFields + checkoutFields
 
     /// The names of the fields in which a duplicate may differ from the original request.
     package static let uncomparedNames = Set(["expires_at"] + checkoutFields.map(\.name))
 
-    /// These fields are not hashed, and `booking.record` does not have them.
+    /// The fields that are excluded from the hash. `booking.record` does not have them.
     private static let checkoutFields = [
         MessageField("expected_total", \Self.expectedTotal, Rules.total),
         MessageField("hold_id", \Self.holdID, Rules.requestID),
@@ -70,7 +81,8 @@ public struct BookingRequest: FieldTable {
         MessageField("language", lenient: \Self.language, Rules.mailLanguage),
     ]
 
-    /// Add new fields at the end, because stored hashes depend on the order.
+    /// The fields that the content hash covers, preceded by the request id. Add new fields at the end, because stored
+    /// hashes depend on the order.
     static let hashedFields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("passenger_name", required: \Self.passengerName, Rules.passengerName),
@@ -83,9 +95,9 @@ public struct BookingRequest: FieldTable {
         MessageField("expires_at", \Self.expiresAt, Rules.time),
     ]
 
-    /// Reads a body.
-    /// - Throws: ``Unreadable`` if there is no usable `request_id` to reply about: ``JSON/object(_:limit:)`` refuses
-    ///   the body, or the id is missing or invalid.
+    /// Parses a message body. A request with invalid fields is returned with its problems, because booking-intake
+    /// stores such a request as rejected.
+    /// - Throws: ``Unreadable`` if the body is not a JSON object, or has no valid `request_id`.
     public static func read(_ body: [UInt8]) throws(Unreadable) -> ReceivedRequest {
         let object = try JSON.object(body)
         let received = ReceivedRequest(object)
@@ -93,8 +105,11 @@ public struct BookingRequest: FieldTable {
         return received
     }
 
-    /// The stable hash of the fields. Those in `invalid` are hashed with their raw value from `source`.
-    /// - Parameter others: further fields.
+    /// Computes the stable hash of `hashedFields`, without the request id.
+    /// - Parameters:
+    ///   - invalid: the names of the invalid fields, which are hashed with their raw JSON.
+    ///   - source: the message from which that raw JSON is taken.
+    ///   - extraValues: further values to add to the hash.
     func hash(invalid: [String] = [], in source: Fields? = nil, and extraValues: [String] = []) -> Int {
         var hash = ContentHash()
         for index in Self.hashedFields.indices.dropFirst() {
@@ -112,6 +127,6 @@ public struct BookingRequest: FieldTable {
     }
 
     private static let fieldsOfFirstRelease = 9
-    /// The compared text of each hashed field in a request that does not use the field.
+    /// The comparison text of each hashed field in a request that does not use the field.
     private static let unusedValues = hashedFields.map { $0.comparisonText(BookingRequest()) }
 }

@@ -1,14 +1,15 @@
-/// The command `booking.resend`: mails a booking as it is now to its present address.
+/// The command `booking.resend`, which mails a booking's current state to its current e-mail address. Only operators
+/// may send it.
 public struct BookingResend: TableMessage {
-    /// The booking.
+    /// The request id of the booking whose mail is sent again.
     public var requestID = ""
 
-    /// A command without fields.
+    /// Creates an empty command. Set ``requestID`` before you send it.
     public init() {}
 
-    /// A command to send.
+    /// Creates a command that resends the mail for the booking with this request id.
     public init(requestID: String) { self.requestID = requestID }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("request_id", required: \Self.requestID, Rules.requestID)]
 }

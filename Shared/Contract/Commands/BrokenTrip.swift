@@ -1,9 +1,9 @@
-/// A group whose trip no longer works after `flight.cancel`: a member loses a seat, or the new flight conflicts with
+/// A group whose itinerary no longer works: a passenger has lost a seat, or a new flight or new times conflict with
 /// another flight of the group.
 public struct BrokenTrip: Codable, Sendable, Equatable {
-    /// The group.
+    /// The id of the affected group.
     public let groupID: String
-    /// The other flights of the group, by departure. Their bookings are not changed.
+    /// The ids of the group's other flights, sorted by departure time. The bookings on these flights are not changed.
     public let flights: [String]
 
     package init(groupID: String, flights: [String]) {

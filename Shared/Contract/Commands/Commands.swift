@@ -1,14 +1,16 @@
-/// The command `booking.cancel`.
+/// The command `booking.cancel`, which cancels a booking and frees its seat. A pending booking is cancelled as soon as
+/// it is confirmed.
 public struct BookingCancel: Encodable, Sendable, Equatable {
-    /// The booking to cancel.
+    /// The request id of the booking to cancel.
     public let requestID: String
 
-    /// Checks nothing: ``read(_:)`` does.
+    /// Creates a command that cancels the booking with this request id. The id is not validated here.
     public init(requestID: String) {
         self.requestID = requestID
     }
 
-    /// Reads a body; it is unreadable without a usable request_id.
+    /// Parses a message body.
+    /// - Throws: ``Unreadable`` if the body is not a JSON object, or has no valid `request_id`.
     public static func read(_ body: [UInt8]) throws(Unreadable) -> BookingCancel {
         BookingCancel(requestID: try Fields.requestID(in: JSON.object(body), among: fieldNames))
     }
@@ -20,26 +22,27 @@ public struct BookingCancel: Encodable, Sendable, Equatable {
     }
 }
 
-/// The command `destination.set`: registers or changes a destination.
+/// The command `destination.set`, which registers a destination or changes its fare and taxes. Only operators may send
+/// it.
 public struct DestinationSet: TableMessage {
-    /// In NFC, 1 to 100 code points as it was sent; case matters.
+    /// The destination's name, 1 to 100 code points. Names are case-sensitive, and are compared in Unicode NFC.
     public var destination = ""
-    /// In minor units, within ``Contract/amounts``.
+    /// The fare of one seat before discount and taxes, in minor units, within ``Contract/amounts``.
     public var baseFare = 0
-    /// In minor units, within ``Contract/amounts``.
+    /// The tax on one seat, in minor units, within ``Contract/amounts``.
     public var tax = 0
-    /// In minor units, within ``Contract/amounts``.
+    /// The additional tax for a passenger with a pet, in minor units, within ``Contract/amounts``.
     public var petTax = 0
-    /// Orders the changes, from 0 to the largest Int64; nil if none was sent. A change is superseded unless its
-    /// revision is greater than the stored one.
+    /// The sender's version number of this change, from 0. The command has no effect unless this number is greater than
+    /// the stored revision. With nil, a redelivered older command can overwrite a newer command.
     public var revision: Int?
-    /// The IANA name of the time zone; nil keeps the stored zone. An unusable value is ignored.
+    /// The IANA name of the destination's time zone; nil keeps the stored zone. An unusable value is ignored.
     public var timeZone: String?
 
-    /// A message without fields.
+    /// Creates an empty command. Set ``destination``, ``baseFare``, ``tax`` and ``petTax`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a command that sets a destination's fare and taxes, in minor units. The stored time zone is kept.
     public init(destination: String, baseFare: Int, tax: Int, petTax: Int, revision: Int? = nil) {
         self.destination = destination
         self.baseFare = baseFare
@@ -48,7 +51,7 @@ public struct DestinationSet: TableMessage {
         self.revision = revision
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", required: \Self.destination, Rules.destination),
         MessageField("base_fare", required: \Self.baseFare, Rules.amount),
@@ -59,78 +62,91 @@ public struct DestinationSet: TableMessage {
     ]
 }
 
-/// The reply to a command, or to a query that failed. A refusal can be thrown.
+/// The reply to a command, and the refusal of a command or query. A refusal has ``ok`` set to false, and can be thrown
+/// as an error.
 public struct CommandReply: Codable, Sendable, Equatable, Error {
-    /// Why a command was not carried out. Later codes get no case: see ``CommandReply/rawCode``.
+    /// The reason for a refusal. Codes that later releases add have no case: see ``CommandReply/rawCode``.
     public enum Code: String, Codable, Sendable, CaseIterable {
-        /// The body breaks a rule; the problems say which.
+        /// A field is invalid; ``CommandReply/problems`` has the details.
         case invalidRequest = "invalid_request"
+        /// The subject of the message does not exist, or belongs to another publisher.
         case notFound = "not_found"
-        /// A rejected booking can't be cancelled.
+        /// The booking is not in a state that allows the command, usually because it was rejected, cancelled or
+        /// replaced.
         case notConfirmed = "not_confirmed"
+        /// The destination is not registered.
         case unknownDestination = "unknown_destination"
+        /// The flight is not scheduled.
         case unknownFlight = "unknown_flight"
+        /// The flight was cancelled.
         case flightCancelled = "flight_cancelled"
-        /// The flight goes elsewhere.
+        /// The flight has a different destination.
         case wrongDestination = "wrong_destination"
+        /// The flight has departed.
         case flightDeparted = "flight_departed"
+        /// The flight has too few free seats.
         case flightFull = "flight_full"
-        /// A flight can't have fewer seats than are taken.
+        /// The flight would have fewer seats than are taken or held.
         case seatsBelowTaken = "seats_below_taken"
-        /// A flight's destination can't change while seats are taken.
+        /// A flight's destination or origin cannot change while seats are taken or held.
         case seatsTaken = "seats_taken"
-        /// The id was already used for a request with other contents, or a group contains a known request.
+        /// The id was already used for a message with different contents, or a group contains a known request.
         case requestIDReused = "request_id_reused"
-        /// No query answers the question, or it is not understood; see ``CommandReply/suggestions``.
+        /// The assistant does not understand the question, or cannot answer it; see ``CommandReply/suggestions``.
         case notUnderstood = "not_understood"
-        /// Too many queries are in progress, or the services that have the data don't reply.
+        /// Too many queries are in progress, or a service that has the data does not reply. Try again later.
         case unavailable
-        /// The state of the dead letter, action or replay does not allow this.
+        /// The state of the dead letter, action or replay does not allow the command.
         case wrongState = "wrong_state"
     }
 
-    /// Whether the command has taken effect, or had nothing to change.
+    /// True if the command has taken effect or had nothing to change; false for a refusal.
     public let ok: Bool
-    /// True when an equal or greater revision, or a later command, left nothing to change; else absent.
+    /// True if nothing changed, because an equal or greater revision or a later command had been applied; otherwise
+    /// nil.
     public let superseded: Bool?
-    /// Why it failed, as on the wire; absent when ok.
+    /// The `code` field of a refusal as it was received; nil if the command has succeeded. Compare it with the
+    /// constants of `RawCode` in CarameloClient.
     public let rawCode: String?
-    /// ``rawCode`` as a case; nil if it is absent or unknown.
+    /// The case for ``rawCode``; nil if that property is nil, or has a value without a case in this version.
     public var code: Code? { rawCode.flatMap(Code.init) }
-    /// The same for people; only when not ok.
+    /// An explanation of the refusal for people, whose wording can change in any release; nil if there is none.
     public let detail: String?
-    /// What is wrong with the body; only with ``Code/invalidRequest``.
+    /// The invalid fields of the message; nil unless the code is `invalid_request`.
     public let problems: [Problem]?
-    /// How many passengers `flight.cancel` has moved to another flight.
+    /// The number of passengers that `flight.cancel` has moved to another flight; nil for other commands.
     public private(set) var moved: Int?
-    /// How many bookings `flight.cancel` has cancelled or rejected.
+    /// The number of bookings that `flight.cancel` has cancelled or rejected; nil for other commands.
     public private(set) var cancelled: Int?
-    /// The held seats of the `move_to` flight, which `flight.cancel` cannot use; absent if there are none.
+    /// The number of held seats on the `move_to` flights, which `flight.cancel` cannot use; nil if there are none.
     public package(set) var seatsHeld: Int?
-    /// The trips that `flight.cancel` or `flight.schedule` breaks, as many as fit; absent if there are none.
+    /// The trips whose itinerary the command has broken, as many as fit into the reply; nil if there are none.
     public package(set) var brokenTrips: [BrokenTrip]?
-    /// How many broken trips did not fit into the reply; absent if all are listed.
+    /// The number of broken trips that did not fit into the reply; nil if all are listed.
     public package(set) var moreBrokenTrips: Int?
-    /// How many bookings `customer.forget` has erased.
+    /// The number of bookings that `customer.forget` has erased; nil for other commands.
     public private(set) var bookings: Int?
-    /// The dead letters that are about the bookings of `customer.forget`, or still contain its address.
+    /// For `customer.forget`, the ids of the dead letters that concern the erased bookings or still contain the
+    /// address.
     public private(set) var letters: [String]?
-    /// The request ids of the bookings of `customer.forget` whose flights are still to come.
+    /// For `customer.forget`, the request ids of the erased bookings whose flights have not departed.
     public package(set) var upcoming: [String]?
-    /// The request ids of the pending bookings that `customer.forget` has left.
+    /// For `customer.forget`, the request ids of the pending bookings, which were not erased. Send the command again
+    /// later.
     public package(set) var pending: [String]?
-    /// True when the command had taken effect before, so that nothing changed; else absent.
+    /// True if nothing changed, because the same command had already been applied; otherwise nil.
     public private(set) var repeated: Bool?
-    /// The command's fields that had no effect; absent if there are none, or the command failed.
+    /// The names of the command's fields that had no effect; nil if there are none, or if the command was refused.
     public private(set) var ignored: [String]?
-    /// Up to three questions that can be answered, the nearest first; only with ``Code/notUnderstood``.
+    /// Up to three questions that the assistant can answer, closest match first; nil unless the code is
+    /// `not_understood`.
     public private(set) var suggestions: [String]?
-    /// With `not_confirmed`: the `request_id` of the booking that has replaced the named booking.
+    /// With the code `not_confirmed`, the request id of the booking that has replaced the named booking in an exchange.
     public package(set) var replacedBy: String?
 
-    /// The same reply with more ``ignored`` fields. A refusal stays as it is.
+    /// Returns the reply with `fields` added to ``ignored``. A refusal is returned unchanged.
     ///
-    /// It lists at most 20 names, each cut to 64 code points, so that it fits into a message.
+    /// The list is limited to 20 names of 64 code points each, so that the reply fits into a message.
     public func ignoring(_ fields: [String]) -> CommandReply {
         guard ok, !fields.isEmpty else { return self }
         var reply = self
@@ -138,7 +154,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         return reply
     }
 
-    /// The reply to `flight.cancel`.
+    /// Returns a successful reply to `flight.cancel`, with the numbers of moved and cancelled bookings.
     public static func cancelled(moved: Int, cancelled: Int) -> CommandReply {
         var reply = done
         reply.moved = moved
@@ -146,7 +162,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         return reply
     }
 
-    /// The reply to `customer.forget`.
+    /// Returns a successful reply to `customer.forget`, with the number of erased bookings and the ids of the related
+    /// dead letters.
     public static func forgotten(bookings: Int, letters: [String]) -> CommandReply {
         var reply = done
         reply.bookings = bookings
@@ -154,18 +171,19 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         return reply
     }
 
-    /// `{"ok": true}`
+    /// The reply to a command that has taken effect: `{"ok": true}`.
     public static let done = CommandReply(ok: true, superseded: nil, rawCode: nil, detail: nil, problems: nil)
-    /// `{"ok": true, "superseded": true}`
+    /// The reply to a command that a newer command has made obsolete: `{"ok": true, "superseded": true}`.
     public static let superseded = CommandReply(ok: true, superseded: true, rawCode: nil, detail: nil, problems: nil)
-    /// `{"ok": true, "repeated": true}`
+    /// The reply to a duplicate of an applied command: `{"ok": true, "repeated": true}`.
     public static let repeated = CommandReply(
         ok: true, superseded: nil, rawCode: nil, detail: nil, problems: nil, repeated: true)
-    /// The refusal of personal data for a booking that `customer.forget` has emptied. Its ``rawCode`` is `erased`.
+    /// The refusal of a command that needs personal data that `customer.forget` has erased. Its ``rawCode`` is
+    /// `erased`.
     public static let erased = CommandReply(
         ok: false, superseded: nil, rawCode: "erased", detail: "the passenger's data has been erased", problems: nil)
 
-    /// `{"ok": false, "code", "detail"}`
+    /// Returns a refusal with this code and an optional explanation for people.
     public static func failed(_ code: Code, _ detail: String? = nil) -> CommandReply {
         CommandReply(ok: false, superseded: nil, rawCode: code.rawValue, detail: detail, problems: nil)
     }
@@ -174,14 +192,14 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         CommandReply(ok: false, superseded: nil, rawCode: refusal.rawValue, detail: detail, problems: nil)
     }
 
-    /// `{"ok": false, "code": "not_understood", "detail", "suggestions"}`
+    /// Returns the refusal `not_understood`, with an explanation and alternative questions.
     public static func notUnderstood(_ detail: String, suggestions: [String]) -> CommandReply {
         var reply = failed(.notUnderstood, detail)
         reply.suggestions = suggestions
         return reply
     }
 
-    /// `{"ok": false, "code": "invalid_request", "detail", "problems"}`
+    /// Returns the refusal `invalid_request`. Its ``detail`` lists all problems in one line.
     public static func invalid(_ problems: [Problem]) -> CommandReply {
         let detail = problems.map { "\($0.field) \($0.problem)" }.joined(separator: "; ")
         return CommandReply(
@@ -199,15 +217,16 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     }
 }
 
-/// The reply to a query.
+/// The reply to a command or query: either the expected value or a refusal.
 public enum Answer<Value: Decodable & Sendable>: Decodable, Sendable {
+    /// The service has processed the message. For a booking request, the value can still be a rejection.
     case answered(Value)
-    /// A reply with `"ok": false`.
+    /// The service has refused the message with `"ok": false`. The reply's code gives the reason.
     case failed(CommandReply)
 
     private enum CodingKeys: String, CodingKey { case ok }
 
-    /// Recognises a ``CommandReply`` by `ok`, which results do not have.
+    /// Decodes a refusal if the object has `"ok": false`, and a `Value` otherwise.
     public init(from decoder: any Decoder) throws {
         let ok = try decoder.container(keyedBy: CodingKeys.self).decodeIfPresent(Bool.self, forKey: .ok)
         self = ok == false ? .failed(try CommandReply(from: decoder)) : .answered(try Value(from: decoder))

@@ -1,23 +1,24 @@
-/// The command `booking.comment`: what a passenger writes about a confirmed booking. The latest text counts.
+/// The command `booking.comment`, which stores a passenger's comment on a confirmed booking. A new comment replaces the
+/// booking's previous comment.
 public struct BookingComment: TableMessage {
-    /// The booking.
+    /// The request id of the booking to which the comment refers.
     public var requestID = ""
-    /// 1 to 2,000 characters.
+    /// The comment, 1 to 2,000 code points.
     public var text = ""
-    /// 1 to 5.
+    /// The passenger's rating from 1 to 5; nil if the passenger gave none.
     public var rating: Int?
 
-    /// A comment without fields.
+    /// Creates an empty command. Set ``requestID`` and ``text`` before you send it.
     public init() {}
 
-    /// A comment on a booking.
+    /// Creates a command that stores a comment on the booking with this request id.
     public init(requestID: String, text: String, rating: Int? = nil) {
         self.requestID = requestID
         self.text = text
         self.rating = rating
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("text", required: \Self.text, Rule.text(1...2_000)),
@@ -25,31 +26,31 @@ public struct BookingComment: TableMessage {
     ]
 }
 
-/// What a comment says in all.
+/// The overall tone of a comment, which is classified automatically.
 public enum Sentiment: String, Codable, Sendable, CaseIterable { case positive, neutral, negative }
 
-/// What comments are about, in the order in which they are named.
+/// A subject that a comment can mention. The topics of a comment are listed in the order of these cases.
 public enum CommentTopic: String, Codable, Sendable, CaseIterable {
     case price, punctuality, cancellation, staff, baggage, pets, children, comfort, food, booking, airport
 }
 
-/// The query `query.comments`: comments, latest first, in pages.
+/// The query `query.comments`, which lists passengers' comments in pages, newest first. The reply is a ``CommentList``.
 public struct CommentsQuery: TableMessage {
-    /// Only about journeys to this destination; nil for all.
+    /// Selects the comments on bookings to this destination; nil selects all destinations.
     public var destination: String?
-    /// Only comments from this day on. It is set exactly when ``to`` is.
+    /// Selects the comments written on this day or later. Set it together with ``to``, or leave both nil.
     public var from: Day?
-    /// Only up to this day, which is included.
+    /// The last day of the range that begins with ``from``. This day is included.
     public var to: Day?
-    /// Only those that say this; nil for all.
+    /// Selects the comments with this sentiment; nil selects all.
     public var sentiment: Sentiment?
-    /// ``CommentList/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``CommentList/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for the first page of all comments.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for a page of comments. A filter that is nil selects all comments.
     public init(
         destination: String? = nil, days: ClosedRange<Day>? = nil, sentiment: Sentiment? = nil, after: String? = nil
     ) {
@@ -60,10 +61,10 @@ public struct CommentsQuery: TableMessage {
         to = days?.upperBound
     }
 
-    /// The days asked for; nil for all.
+    /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
@@ -72,26 +73,26 @@ public struct CommentsQuery: TableMessage {
     ]
 }
 
-/// A comment in a list.
+/// A passenger's comment in a ``CommentList``, with its classification.
 public struct CommentLine: Codable, Sendable, Equatable {
-    /// The request of the booking.
+    /// The request id of the booking to which the comment refers.
     public let requestID: String
-    /// Where the journey went.
+    /// The destination of that booking.
     public let destination: String
-    /// When it was written.
+    /// The time at which the comment was stored.
     public let at: Timestamp
-    /// What was written.
+    /// The passenger's text. Escape it before you show it in markup.
     public let text: String
-    /// 1 to 5, where it was given.
+    /// The passenger's rating from 1 to 5; nil if the passenger gave none.
     public let rating: Int?
-    /// The overall sentiment. One comment in four is misclassified, but totals are reliable.
+    /// The overall sentiment. One comment in four is misclassified, so totals are more reliable than single results.
     public let sentiment: Sentiment
-    /// What it is about, as on the wire.
+    /// The topics of the comment as they were received, including topics that this version does not know.
     public let rawTopics: [String]
-    /// Those of ``rawTopics`` that have a case.
+    /// The topics of ``rawTopics`` that this version knows.
     public var topics: [CommentTopic] { rawTopics.compactMap(CommentTopic.init) }
 
-    /// A comment as it is stored.
+    /// Creates a line for a stored comment. ``rawTopics`` is derived from `topics`.
     public init(
         requestID: String, destination: String, at: Timestamp, text: String, rating: Int?, sentiment: Sentiment,
         topics: [CommentTopic]
@@ -112,45 +113,45 @@ public struct CommentLine: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.comments`.
+/// The reply to `query.comments`: one page of comments.
 public struct CommentList: Codable, Sendable, Equatable {
-    /// Latest first.
+    /// The comments of this page, newest first.
     public let comments: [CommentLine]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(comments: [CommentLine], next: String?) {
         self.comments = comments
         self.next = next
     }
 }
 
-/// How many comments say what, in a report.
+/// The comment statistics of a report: the number of comments for each sentiment, and their average rating.
 public struct CommentFigures: Codable, Sendable, Equatable {
-    /// How many praise.
+    /// The number of comments classified as positive.
     public var positive = 0
-    /// How many do neither.
+    /// The number of comments classified as neutral.
     public var neutral = 0
-    /// How many complain.
+    /// The number of comments classified as negative.
     public var negative = 0
-    /// The average of the ratings, to two decimals; absent where there is none.
+    /// The average rating from 1 to 5, rounded to two decimals; nil if no comment has a rating.
     public var rating: Double?
 
-    /// None.
+    /// Creates statistics with zero counts and no rating.
     public init() {}
 }
 
 /// The reply to `query.opinions`, from booking-intake to stats: the comment statistics for a report.
 public struct OpinionAnswer: Codable, Sendable, Equatable {
-    /// Absent where there are no comments.
+    /// The statistics of the whole report; nil if there are no comments.
     public let comments: CommentFigures?
-    /// By the first day of each period that has comments.
+    /// The statistics of each period that has comments, keyed by the period's first day.
     public let periods: [String: CommentFigures]
-    /// What complaints are about, most frequent first.
+    /// The topics of the complaints, most frequent first.
     public let complaints: [CommentTopic]
 
-    /// The statistics of a report.
+    /// Creates a reply from the totals, the statistics by period and the topics of complaints.
     public init(comments: CommentFigures?, periods: [String: CommentFigures], complaints: [CommentTopic]) {
         self.comments = comments
         self.periods = periods

@@ -1,49 +1,53 @@
-/// The command `customer.forget`: erases the names, addresses and comments of a person's decided bookings (the right to
-/// erasure, as in the GDPR). Statistics are kept.
+/// The command `customer.forget`, which erases a person's data as the GDPR requires. Only operators may send it.
+///
+/// It removes the names, e-mail addresses, phone numbers and comments from the person's bookings that have an outcome.
+/// The statistics do not change.
 public struct CustomerForget: TableMessage {
-    /// The person's address.
+    /// The e-mail address that identifies the person.
     public var email = ""
-    /// Whether to say only what would happen. It is also true if the message has `"dry_run": true`.
+    /// If true, nothing is erased, and the reply only reports what would happen. Parsing also sets this property from
+    /// the field `dry_run`.
     public var preview: Bool?
 
-    /// A command without fields.
+    /// Creates an empty command. Set ``email`` before you send it.
     public init() {}
 
-    /// Forgets the person with this address.
+    /// Creates a command that erases the data of the person with this e-mail address.
     public init(email: String) { self.email = email }
 
-    /// The same, or with `preview` only the reply.
+    /// Creates a command that erases a person's data, or only reports its effect if `preview` is true.
     public init(email: String, preview: Bool?) {
         self.email = email
         self.preview = preview
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("email", required: \Self.email, Rules.email),
         MessageField("preview", dryRun: \Self.preview),
     ]
 }
 
-/// From booking-intake to dead-letter: a person's data was erased. Asks which letters are about that person.
+/// The message `customer.forgotten`, from booking-intake to dead-letter. It reports an erasure, so that dead-letter can
+/// find the person's dead letters and reply to `customer.forget`.
 public struct CustomerForgotten: Codable, Sendable, Equatable {
-    /// The person's address.
+    /// The e-mail address to search for in the dead letters.
     public let email: String
-    /// How many bookings were emptied.
+    /// The number of erased bookings.
     public let bookings: Int
-    /// The fields of `customer.forget` that had no effect; absent if there are none.
+    /// The names of the fields of `customer.forget` that had no effect; nil if there are none.
     public let ignored: [String]?
-    /// The request ids of those bookings whose flights are still to come.
+    /// The request ids of the erased bookings whose flights have not departed.
     public var upcoming: [String]?
-    /// The request ids of the person's pending bookings, which stay.
+    /// The request ids of the person's pending bookings, which were not erased.
     public var pending: [String]?
-    /// The request ids of the emptied bookings; only the latest if they don't all fit into the message.
+    /// The request ids of the erased bookings; only the newest if not all ids fit into the message.
     package var emptied: [String]?
 
-    /// A person whose data was erased.
+    /// Creates a message without ignored fields.
     public init(email: String, bookings: Int) { self.init(email: email, bookings: bookings, ignored: []) }
 
-    /// The same, with the command's unknown fields for the reply.
+    /// Creates a message that passes on the command's ignored fields for the reply. At most 20 names are kept.
     public init(email: String, bookings: Int, ignored: [String]) {
         self.email = email
         self.bookings = bookings

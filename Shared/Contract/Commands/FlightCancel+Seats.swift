@@ -1,11 +1,11 @@
 extension FlightCancel {
-    /// An address with more bookings on one flight is taken for an agency's.
+    /// An e-mail address with more bookings than this on one flight is assumed to belong to an agency.
     private static let maxFamilySize = 9
 
-    /// What decides with whom a booking travels.
+    /// The properties of a booking that determine which other bookings must move with it.
     package struct Traveller {
         fileprivate let group: String?
-        /// In lower case. Nil if there is none, as after an erasure.
+        /// The e-mail address in lower case; nil if the booking has none, as after an erasure.
         fileprivate let email: String?
         fileprivate let isChild: Bool
 
@@ -16,13 +16,14 @@ extension FlightCancel {
         }
     }
 
-    /// Assigns the free seats of the other flights, in the order of the bookings.
+    /// Assigns the free seats of the alternative flights to the bookings of a cancelled flight.
     ///
-    /// A party moves as a whole to the first flight that has seats for it, and has its turn with its first booking. A
-    /// group is a party, and so are up to nine bookings under an e-mail address that a child has. Parties with a booking
-    /// in common are one.
-    /// - Parameter free: the free seats of each flight.
-    /// - Returns: the bookings that move to each flight, and the rest; all in the order of `bookings`.
+    /// Bookings move in parties. A party is a group, or a family: up to nine bookings that share an e-mail address and
+    /// include a child. Parties that have a booking in common are merged. The parties are served in the order of their
+    /// first bookings, and each moves to the first flight that has seats for all its members.
+    /// - Parameter free: the number of free seats on each alternative flight.
+    /// - Returns: the bookings that move to each flight, and the bookings that get no seat. Each list keeps the order
+    ///   of `bookings`.
     package static func share<Booking>(
         _ free: [Int], among bookings: [Booking], as traveller: (Booking) -> Traveller
     ) -> (moving: [[Booking]], staying: [Booking]) {
@@ -37,7 +38,8 @@ extension FlightCancel {
         return (free.indices.map(assigned), assigned(to: nil))
     }
 
-    /// The indices of each party, by its first member. A breadth-first search takes each group and family once.
+    /// Returns the indices of each party's members, with the parties ordered by their first member. The breadth-first
+    /// search removes each group and family when it reaches them, so it takes linear time.
     private static func parties(of travellers: [Traveller]) -> [[Int]] {
         var groups = Dictionary(grouping: travellers.indices) { travellers[$0].group }
         groups[nil] = nil

@@ -1,37 +1,42 @@
-/// The command `flight.cancel`: cancels a flight. Its passengers move to other flights while those have seats. The
-/// remaining bookings are cancelled.
+/// The command `flight.cancel`, which cancels a flight. Only operators may send it.
+///
+/// The passengers move to the ``alternatives`` as far as those flights have free seats. The remaining bookings are
+/// cancelled, or rejected if they are still pending.
 public struct FlightCancel: TableMessage {
-    /// The flight that ends.
+    /// The id of the flight to cancel.
     public var flightID = ""
-    /// Up to 20 flights to the same destination. Each party moves to the first flight that has seats for it.
+    /// The ids of up to 20 other flights to the same destination. Each passenger, group or family moves to the first
+    /// flight that has enough free seats. If the list is empty, nobody is moved.
     public var alternatives: [String] = []
     /// The first of the ``alternatives``. Setting this property replaces all of them.
     public var moveTo: String? {
         get { alternatives.first }
         set { alternatives = newValue.map { [$0] } ?? [] }
     }
-    /// Whether to say only what would happen. It is also true if the message has `"dry_run": true`.
+    /// If true, nothing changes, and the reply only reports what would happen. Parsing also sets this property from the
+    /// field `dry_run`.
     public var preview: Bool?
-    /// Whether to cancel a flight that has left. Without it the command is refused with `flight_departed`.
+    /// If true, the flight is cancelled even if it has departed. Otherwise such a command is refused with
+    /// `flight_departed`.
     public var force: Bool?
 
-    /// A command without fields.
+    /// Creates an empty command. Set ``flightID`` before you send it.
     public init() {}
 
-    /// Ends a flight.
+    /// Creates a command that cancels a flight, and moves its passengers to the flight `moveTo` unless that is nil.
     public init(flightID: String, moveTo: String? = nil, preview: Bool? = nil) {
         self.flightID = flightID
         self.moveTo = moveTo
         self.preview = preview
     }
 
-    /// Ends a flight, with `force` even one that has left.
+    /// Creates a command that cancels a flight. If `force` is true, the flight may have departed.
     public init(flightID: String, moveTo: String? = nil, preview: Bool? = nil, force: Bool?) {
         self.init(flightID: flightID, moveTo: moveTo, preview: preview)
         self.force = force
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("move_to", oneOrList: \Self.alternatives, upTo: 20, Rules.flightID),
@@ -39,7 +44,8 @@ public struct FlightCancel: TableMessage {
         MessageField("force", \Self.force, Rules.flag),
     ]
 
-    /// Reads a body.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if the cancelled flight is among the alternatives.
     public static func read(_ body: [UInt8]) throws(CommandError) -> FlightCancel {
         try readFields(body) { command, fields in
             guard command.alternatives.contains(command.flightID) else { return }
@@ -48,28 +54,30 @@ public struct FlightCancel: TableMessage {
     }
 }
 
-/// The query `query.passengers`: who has a seat on a flight, by booking number, in pages.
+/// The query `query.passengers`, which lists the passengers of a flight in pages, sorted by booking number. The reply
+/// is a ``PassengerList``.
 public struct PassengersQuery: TableMessage {
-    /// The flight.
+    /// The id of the flight whose passengers are listed.
     public var flightID = ""
-    /// ``PassengerList/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``PassengerList/next`` from the previous reply, or nil for the first page.
     public var after: String?
-    /// Whether to list instead those whose bookings ended because the flight was cancelled.
+    /// If true, lists the passengers who lost their booking when the flight was cancelled, instead of the passengers
+    /// with a seat.
     public var lostSeat: Bool?
-    /// Whether to list only those whose flights are out of order. For a cancelled flight, these are among the
+    /// If true, lists only the passengers who have a ``FlightConflict``. For a cancelled flight, these are among the
     /// passengers who were moved to other flights. A page may be empty although further pages follow.
     public var outOfOrder: Bool?
 
-    /// A query without fields.
+    /// Creates an empty query. Set ``flightID`` before you send it.
     public init() {}
 
-    /// Asks for a page.
+    /// Creates a query for a page of a flight's passengers. Omit `after` for the first page.
     public init(flightID: String, after: String? = nil) {
         self.flightID = flightID
         self.after = after
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.numericCursor),
@@ -78,32 +86,33 @@ public struct PassengersQuery: TableMessage {
     ]
 }
 
-/// A passenger of a flight.
+/// A booking in a ``PassengerList``, with the passenger's contact details.
 public struct Passenger: Codable, Sendable, Equatable {
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// The booking's number.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The name.
+    /// The passenger's name, including any correction.
     public let passengerName: String
-    /// Whole years.
+    /// The passenger's age in whole years, as in the request.
     public let passengerAge: Int
-    /// The customer's address.
+    /// The booking's current e-mail address.
     public let email: String
-    /// Whether a pet travels, too.
+    /// Whether the passenger travels with a pet.
     public let hasPet: Bool
-    /// The group with which it was booked.
+    /// The id of the booking's group; nil if the booking has no group.
     public let groupID: String?
-    /// Who requested the booking.
+    /// The publisher that requested the booking; nil if release 0.1 has stored the booking.
     public let publisher: String?
-    /// The phone number, if the booking has one.
+    /// The passenger's phone number; nil if the booking has none.
     public var phone: String?
-    /// What the booking has cost, in minor units; absent unless it was confirmed.
+    /// The total price in minor units; nil unless the booking was confirmed.
     public var totalPrice: Int?
-    /// The flights that the passenger can no longer take in their order; only if the query asks for `out_of_order`.
+    /// The pairs of flights that the passenger can no longer take in order; nil unless the query sets
+    /// ``PassengersQuery/outOfOrder``.
     public var outOfOrder: [FlightConflict]?
 
-    /// A passenger as it is now.
+    /// Creates a passenger without a phone number, price or conflicts.
     public init(
         requestID: String, bookingNumber: Int, passengerName: String, passengerAge: Int, email: String, hasPet: Bool,
         groupID: String?, publisher: String?
@@ -132,14 +141,14 @@ public struct Passenger: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.passengers`.
+/// The reply to `query.passengers`: one page of a flight's passengers.
 public struct PassengerList: Codable, Sendable, Equatable {
-    /// By booking number.
+    /// The passengers of this page, sorted by booking number.
     public let passengers: [Passenger]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(passengers: [Passenger], next: String?) {
         self.passengers = passengers
         self.next = next

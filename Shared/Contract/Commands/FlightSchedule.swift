@@ -1,35 +1,40 @@
-/// The command `flight.schedule`: registers or changes a flight.
+/// The command `flight.schedule`, which registers or changes a flight. Only operators may send it.
+///
+/// The properties of the type ``FieldUpdate`` keep their stored values unless you assign `.set` or `.remove`.
 public struct FlightSchedule: TableMessage {
-    /// 1 to 100 code points.
+    /// The id of the flight, 1 to 100 code points. An unknown id registers a new flight.
     public var flightID = ""
-    /// In NFC, 1 to 100 code points as it was sent. Changing it while seats are taken is refused with `seats_taken`.
+    /// The name of a registered destination. Changing it while seats are taken or held is refused with `seats_taken`.
     public var destination = ""
-    /// The departure.
+    /// The departure time. Changing it publishes `booking.changed` for the flight's confirmed bookings.
     public var departsAt = Timestamp(milliseconds: 0)
-    /// 0 to 1000000. Fewer seats than are taken are refused with `seats_below_taken`.
+    /// The capacity, 0 to 1,000,000. A number below the taken and held seats is refused with `seats_below_taken`.
     public var seats = 0
-    /// Orders the changes, from 0 to the largest Int64; nil if none was sent. A change is superseded unless its
-    /// revision is greater than the stored one.
+    /// The sender's version number of this change, from 0. The command has no effect unless this number is greater than
+    /// the stored revision. With nil, a redelivered older command can overwrite a newer command.
     public var revision: Int?
-    /// Whether a flight with passengers may move by more than a day from the past to the future, or back. Without it
-    /// such a move is refused with `flight_departed`.
+    /// If true, a flight with passengers may move by more than a day from the past to the future, or the reverse.
+    /// Otherwise such a command is refused with `flight_departed`.
     public var force: Bool?
-    /// Where the flight departs. While seats are taken or held, only its letter case and accents can change.
+    /// The place of departure, 1 to 100 code points. While seats are taken or held, only its letter case and accents
+    /// can change.
     public var origin = FieldUpdate<String>.keep
-    /// The arrival, after the departure. If it is kept, it moves by as much as the departure.
+    /// The arrival time, which must be after the departure. With `.keep`, the stored arrival moves by as much as the
+    /// departure.
     public var arrivesAt = FieldUpdate<Timestamp>.keep
-    /// Replaces the destination's fare, in minor units.
+    /// The flight's own fare in minor units, which replaces the destination's fare.
     public var baseFare = FieldUpdate<Int>.keep
-    /// Replaces the destination's tax, in minor units.
+    /// The flight's own tax in minor units, which replaces the destination's tax.
     public var tax = FieldUpdate<Int>.keep
-    /// From this time on, requests, holds and publishers' changes onto the flight get `sale_closed`. If the time is
-    /// kept and lies within the last day before the departure, it moves by as much as the departure.
+    /// The end of the sale. From this time on, requests without a valid hold, new holds and publishers' changes to this
+    /// flight get `sale_closed`. With `.keep`, a stored time within the last day before the departure moves by as much
+    /// as the departure.
     public var saleEndsAt = FieldUpdate<Timestamp>.keep
 
-    /// A message without fields.
+    /// Creates an empty command. Set ``flightID``, ``destination``, ``departsAt`` and ``seats`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a command that schedules a flight. The origin, arrival, fare, tax and end of sale are `.keep`.
     public init(flightID: String, destination: String, departsAt: Timestamp, seats: Int, revision: Int? = nil) {
         self.flightID = flightID
         self.destination = destination
@@ -38,7 +43,7 @@ public struct FlightSchedule: TableMessage {
         self.revision = revision
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("destination", required: \Self.destination, Rules.destination),
@@ -53,7 +58,8 @@ public struct FlightSchedule: TableMessage {
         MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
 
-    /// Reads a body, whose arrival must be after its departure.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if the arrival is not after the departure.
     public static func read(_ body: [UInt8]) throws(CommandError) -> FlightSchedule {
         try readFields(body) { command, fields in
             guard case .set(let arrival) = command.arrivesAt, arrival <= command.departsAt else { return }
@@ -61,8 +67,8 @@ public struct FlightSchedule: TableMessage {
         }
     }
 
-    /// The terms of the flight after this command.
-    /// - Parameter stored: nil for a new flight.
+    /// Returns the values that the flight has after this command.
+    /// - Parameter stored: the flight before the command; nil for a new flight.
     package func terms(after stored: Flight?) -> SaleTerms {
         let delay = departsAt.milliseconds - (stored?.departsAt ?? departsAt).milliseconds
         func delayed(_ time: Timestamp) -> Timestamp { Timestamp(milliseconds: time.milliseconds + delay) }
@@ -84,8 +90,8 @@ public struct FlightSchedule: TableMessage {
         return origin.applied(to: former).map(Text.withoutCaseAndAccents) != Text.withoutCaseAndAccents(former)
     }
 
-    /// Whether moving a flight with passengers from its `former` departure needs ``force``. A shorter move is a delay
-    /// or an early departure that is entered late.
+    /// Whether moving a flight with passengers from its `former` departure needs ``force``. A move of up to a day never
+    /// does, because it may be a delay or an early departure that is entered afterwards.
     package func needsForce(from former: Timestamp, now: Timestamp) -> Bool {
         let crossesPresent = (former <= now) != (departsAt <= now)
         return crossesPresent && abs(departsAt.milliseconds - former.milliseconds) > 24 * 3_600_000
@@ -93,7 +99,8 @@ public struct FlightSchedule: TableMessage {
 }
 
 extension Flight {
-    /// The end of the sale, if it lies within the last day before the departure. An earlier end is a fixed date.
+    /// The end of the sale if it lies within the last day before the departure, and therefore moves with the departure.
+    /// Nil for any other end, which is treated as a fixed date.
     fileprivate var saleCutoff: Timestamp? {
         guard let saleEndsAt else { return nil }
         let lastDay = departsAt.advanced(bySeconds: -86_400)...departsAt

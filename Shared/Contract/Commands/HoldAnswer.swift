@@ -1,27 +1,28 @@
-/// The reply to a `seats.hold` that has succeeded.
+/// The reply to a successful `seats.hold`, with the held fares and the time at which the hold expires.
 public struct HoldAnswer: Codable, Sendable, Equatable {
     /// The held seats of one flight. Amounts are for one seat, in minor units.
     public struct Leg: Codable, Sendable, Equatable {
-        /// The flight.
+        /// The id of the flight on which the seats are held.
         public let flightID: String
         /// The number of held seats.
         public let seats: Int
         /// The flight's destination, which a request for these seats must name; nil if release 0.6 or earlier has
         /// granted the hold.
         public let destination: String?
-        /// The departure at the time of the hold; nil if release 0.5 has granted the hold.
+        /// The flight's departure time when the hold was granted; nil if release 0.5 has granted the hold.
         public let departsAt: Timestamp?
-        /// The held fare.
+        /// The guaranteed fare of one seat before discount and taxes, in minor units.
         public let baseFare: Int
-        /// The held tax.
+        /// The guaranteed tax on one seat, in minor units.
         public let tax: Int
-        /// The held tax for a pet.
+        /// The guaranteed additional tax for a passenger with a pet, in minor units.
         public let petTax: Int
-        /// The amount that a promotion deducts; nil if release 0.5 has granted the hold.
+        /// The amount that the promotion deducts from one seat, in minor units; nil if release 0.5 has granted the
+        /// hold.
         public let promotionDiscount: Int?
-        /// The IANA name of the origin's time zone, if one is set.
+        /// The IANA name of the origin's time zone; nil if none is set.
         public var originTimeZone: String?
-        /// The IANA name of the destination's time zone, if one is set.
+        /// The IANA name of the destination's time zone; nil if none is set.
         public var destinationTimeZone: String?
 
         package init(flightID: String, seats: Int, destination: String, departsAt: Timestamp, fare: FareAmounts) {
@@ -35,7 +36,7 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
             promotionDiscount = fare.price(hasPromotion: true).discount
         }
 
-        /// The price of one held seat. Send its total as the request's `expected_total`.
+        /// Returns the price of one held seat. Send its total as the request's ``BookingRequest/expectedTotal``.
         public func price(hasPet: Bool = false, hasPromotion: Bool = false) -> Price {
             Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
         }
@@ -54,11 +55,11 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         }
     }
 
-    /// Always true. A refusal is a ``CommandReply``.
+    /// Always true, because a refused hold gets a ``CommandReply`` instead.
     public private(set) var ok = true
-    /// When the unused seats are free again.
+    /// The time at which the unused seats become free again, by the database's clock.
     public let expiresAt: Timestamp
-    /// In the order of the command.
+    /// The held seats of each flight, in the order of the command.
     public let flights: [Leg]
 
     package init(expiresAt: Timestamp, flights: [Leg]) {

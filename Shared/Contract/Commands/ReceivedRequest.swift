@@ -1,23 +1,25 @@
-/// A booking.request that can be stored and answered, whether it is valid or not.
+/// A parsed `booking.request` with a valid request id. Its other fields may be invalid, in which case the request is
+/// stored and rejected.
 public struct ReceivedRequest: Sendable, Equatable {
-    /// The idempotency key, which is usable.
+    /// The request's idempotency key, which is always valid.
     public var requestID: String { contents.request.requestID }
-    /// The valid fields.
+    /// The values of the request's valid fields.
     public private(set) var contents: BookingContents
-    /// What is wrong, in the order of the fields in the contract; empty for a valid request.
+    /// The problems of the invalid fields, in the order of the fields in the schema; empty for a valid request.
     public private(set) var problems: [Problem]
-    /// As ``BookingRequest/contentHash``; invalid fields count with their raw JSON.
+    /// The hash that ``BookingRequest/contentHash`` describes. Invalid fields are hashed with their raw JSON.
     public let contentHash: Int
-    /// The hash by the rules of 0.1, which accepted blank names; nil if it equals ``contentHash``.
+    /// The content hash as release 0.1 computed it, which accepted blank names; nil if it equals ``contentHash``.
     public let formerHash: Int?
-    /// The hash by the rules of 0.2 and 0.3, which read neither other spellings nor typed values.
+    /// The content hash as releases 0.2 and 0.3 computed it; they read neither alternative field spellings nor kombu's
+    /// typed values.
     package let literalHash: Int
-    /// The names that are no field.
+    /// The names of the members that had no effect.
     let ignored: [String]
-    /// The fields as they were sent; nil if all are valid.
+    /// The raw fields of the message, for hashing invalid values; nil if all fields are valid.
     private let source: Fields?
 
-    /// The request; nil if it is invalid.
+    /// The request if all its fields are valid; otherwise nil.
     public var valid: BookingRequest? { problems.isEmpty ? contents.request : nil }
 
     init(_ object: JSON.Object) {
@@ -40,7 +42,7 @@ public struct ReceivedRequest: Sendable, Equatable {
         source = fields.problems.isEmpty ? nil : fields
     }
 
-    /// A request that is about to be sent.
+    /// Wraps a request that is about to be sent, without validating it.
     init(unchecked request: BookingRequest) {
         contents = BookingContents(request: request, invalid: [])
         problems = []
@@ -58,14 +60,15 @@ public struct ReceivedRequest: Sendable, Equatable {
         return request.hash(invalid: contents.invalid.filter { $0 != "expires_at" }, in: source)
     }
 
-    /// Makes the request invalid if it has no `flight_id`. The hashes stay, so duplicates are recognised as before.
+    /// Makes the request invalid if it has no `flight_id`. The hashes do not change, so duplicates are still
+    /// recognised.
     package mutating func requireFlight() {
         guard contents.request.flightID == nil, !contents.invalid.contains("flight_id") else { return }
         problems.append(Problem(field: "flight_id", problem: "is missing", code: .missing))
     }
 
-    /// The request with the flight, phone number and language of the booking that it replaces, where it has none. The
-    /// hashes stay those of the message.
+    /// Returns the request with a missing flight, phone number or language taken from the booking that it replaces. The
+    /// hashes do not change.
     package func continuing(_ former: BookingChanged.Before) -> ReceivedRequest {
         var request = contents.request
         request.flightID = request.flightID ?? former.flightID
@@ -76,7 +79,7 @@ public struct ReceivedRequest: Sendable, Equatable {
         return continued
     }
 
-    /// The hash of a request whose blank name counts as valid; nil if its name is not blank.
+    /// Returns the hash that the request would have if its blank name were valid; nil if the name is not blank.
     private static func hashWithBlankName(of request: BookingRequest, _ fields: Fields) -> Int? {
         guard request.passengerName.isEmpty, let name = fields["passenger_name"].flatMap(Rules.nameOrBlank.read) else {
             return nil
@@ -86,16 +89,17 @@ public struct ReceivedRequest: Sendable, Equatable {
         return request.hash(invalid: fields.problems.map(\.field).filter { $0 != "passenger_name" }, in: fields)
     }
 
-    /// Requests are equal if they say the same, in any spelling.
+    /// Returns whether two requests have the same values and problems, regardless of the spelling of their JSON.
     public static func == (left: Self, right: Self) -> Bool {
         left.contents == right.contents && left.problems == right.problems && left.contentHash == right.contentHash
     }
 }
 
-/// The properties of a ``BookingRequest``, each nil where its field is invalid.
+/// The values of a request that may be invalid. It has the properties of ``BookingRequest``, and each is nil if its
+/// field is invalid.
 @dynamicMemberLookup
 public struct BookingContents: Sendable, Equatable {
-    /// A class, because copying so many properties for each step would be slow.
+    /// Boxes the request, because copying its many properties at each processing step would be slow.
     @usableFromInline
     final class Storage: Sendable {
         @usableFromInline let request: BookingRequest
@@ -114,18 +118,20 @@ public struct BookingContents: Sendable, Equatable {
         self.invalid = invalid
     }
 
-    /// Compares all fields.
+    /// Returns whether both requests have the same values and the same invalid fields.
     public static func == (left: Self, right: Self) -> Bool {
         left.request == right.request && left.invalid == right.invalid
     }
 
-    /// A field that every valid request has. Inlining resolves the key path, which is slow at run time.
+    /// Returns a non-optional property of the request, or nil if its field is invalid.
+    ///
+    /// The subscript is inlined so that the compiler resolves the key path, which would be slow at run time.
     @inlinable @inline(__always)
     public subscript<Value>(dynamicMember property: KeyPath<BookingRequest, Value>) -> Value? {
         !invalid.isEmpty && isInvalid(property) ? nil : storage.request[keyPath: property]
     }
 
-    /// A field that may be missing.
+    /// Returns an optional property of the request, which is nil if its field is absent or invalid.
     @inlinable @inline(__always)
     public subscript<Value>(dynamicMember property: KeyPath<BookingRequest, Value?>) -> Value? {
         storage.request[keyPath: property]

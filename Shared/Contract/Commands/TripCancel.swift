@@ -1,15 +1,15 @@
-/// The command `trip.cancel`: cancels several bookings of a trip, either all or none. A booking whose flight has
-/// departed is refused.
+/// The command `trip.cancel`, which cancels several bookings of a trip: either all of them or none. It is refused with
+/// `flight_departed` if the flight of any of these bookings has departed.
 public struct TripCancel: TableMessage {
-    /// 1 to 50 bookings of one trip.
+    /// The request ids of 1 to 50 different bookings of one trip.
     public var requestIDs: [String] = []
 
-    /// A cancellation without bookings.
+    /// Creates an empty command. Set ``requestIDs`` before you send it.
     public init() {}
 
-    /// A cancellation of these bookings.
+    /// Creates a command that cancels the bookings with these request ids.
     public init(requestIDs: [String]) { self.requestIDs = requestIDs }
 
-    /// The fields of the message.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
 }

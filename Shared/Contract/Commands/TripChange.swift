@@ -1,57 +1,60 @@
-/// The command `trip.change`: applies one ``BookingChange`` to several bookings of a trip, either to all or to none.
+/// The command `trip.change`, which applies one ``BookingChange`` to several bookings of a trip: either to all of them
+/// or to none.
 public struct TripChange: TableMessage {
-    /// 1 to 50 bookings of one trip.
+    /// The request ids of 1 to 50 different bookings of one trip.
     public var requestIDs: [String] = []
-    /// What is set in each of the bookings. Its `requestID` is empty.
+    /// The values to set in each booking. The `requestID` of this change is empty.
     package var change = BookingChange()
 
-    /// A change without fields.
+    /// Creates an empty change. Set ``requestIDs`` and at least one new value before you send the change.
     public init() {}
 
-    /// A change of several bookings.
+    /// Creates a change of the bookings with these request ids. A nil argument leaves that field as it is.
     public init(requestIDs: [String], passengerName: String? = nil, email: String? = nil, flightID: String? = nil) {
         self.requestIDs = requestIDs
         change = BookingChange(requestID: "", passengerName: passengerName, email: email, flightID: flightID)
     }
 
-    /// The fields of the message.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields =
         [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
         + BookingChange.fields.filter { $0.name != "request_id" }.map { MessageField($0, in: \Self.change) }
 
-    /// Reads a body, which must change something.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if the change sets no field.
     public static func read(_ body: [UInt8]) throws(CommandError) -> TripChange {
         try readFields(body) { trip, fields in trip.change.requireValue(&fields) }
     }
 }
 
 extension TripChange {
-    /// The corrected name. The bookings must have the same name.
+    /// The new name of the passenger; nil keeps the names. It is allowed only if all bookings have the same name.
     public var passengerName: String? {
         get { change.passengerName }
         set { change.passengerName = newValue }
     }
-    /// The corrected address.
+    /// The new e-mail address; nil keeps the addresses.
     public var email: String? {
         get { change.email }
         set { change.email = newValue }
     }
-    /// Another flight to the same destination.
+    /// The id of a flight to the same destination, to which the bookings move; nil keeps the flights.
     public var flightID: String? {
         get { change.flightID }
         set { change.flightID = newValue }
     }
-    /// As ``BookingChange/revision``, but a field that is outdated for one booking is ignored for all.
+    /// The publisher's version number of this change, as in ``BookingChange/revision``. A field that is outdated for
+    /// one booking is ignored for all bookings.
     public var revision: Int? {
         get { change.revision }
         set { change.revision = newValue }
     }
-    /// The phone number, up to 32 characters. An unusable value is ignored.
+    /// The new phone number, up to 32 characters; nil keeps the numbers. An unusable value is ignored.
     public var phone: String? {
         get { change.phone }
         set { change.phone = newValue }
     }
-    /// The language of the mails: `es` or `en`. An unusable value is ignored.
+    /// The new language of the mails, `es` or `en`; nil keeps the languages. An unusable value is ignored.
     public var language: String? {
         get { change.language }
         set { change.language = newValue }

@@ -1,13 +1,15 @@
-/// The command `trip.exchange`: replaces confirmed bookings of a trip with new bookings, either all or none.
+/// The command `trip.exchange`, which replaces confirmed bookings of a trip with new bookings: either all of them or
+/// none. Use it for any change that affects the price. The reply is an ``ExchangeAnswer``.
 public struct TripExchange: Encodable, Sendable, Equatable {
-    /// A request, and the booking that the request replaces.
+    /// A new request, paired with the booking that it replaces.
     public struct Replacement: Encodable, Sendable, Equatable {
-        /// The `request_id` of the booking to cancel.
+        /// The request id of the confirmed booking to cancel.
         public let replaces: String
-        /// The new booking.
+        /// The request for the new booking, which needs a new request id.
         public let request: ReceivedRequest
 
-        /// Replaces a booking. booking-intake validates the request.
+        /// Pairs the request id of an existing booking with its replacement. The request is validated by
+        /// booking-intake, not by this initializer.
         public init(of requestID: String, with request: BookingRequest) {
             self.init(replaces: requestID, request: ReceivedRequest(unchecked: request))
         }
@@ -17,30 +19,31 @@ public struct TripExchange: Encodable, Sendable, Equatable {
             self.request = request
         }
 
-        /// Writes the request's fields and `replaces` into one object.
+        /// Encodes the request's fields and `replaces` as a single object.
         public func encode(to encoder: any Encoder) throws {
             try request.contents.request.encode(to: encoder)
             var container = encoder.container(keyedBy: FieldName.self)
             try container.encode(replaces, forKey: FieldName(stringValue: "replaces"))
         }
 
-        /// The names in an object that have no effect.
+        /// Returns the names of the object's members that have no effect.
         static func ignoredNames(in object: JSON.Object) -> [String] {
             BookingRequest.ignoredNames(in: object).filter { Spellings.folded($0) != Spellings.folded("replaces") }
         }
     }
 
-    /// 1 to 50 replacements, in the order in which they take seats.
+    /// The 1 to 50 replacements, in the order in which they take seats.
     public let requests: [Replacement]
 
-    /// Whether each new booking keeps the base fare and the tax of the replaced booking, also after the sale has ended.
-    /// Use it to add or remove a pet. The requests may then name no other flight or destination, and no hold.
+    /// Whether each new booking keeps the base fare and the tax of the replaced booking, even after the sale has ended.
+    /// Use it to add or remove a pet. The requests must then keep their flight and destination, and must not name a
+    /// hold.
     public var keepsFare = false
 
-    /// An exchange to send. The ids of the new requests are its idempotency key.
+    /// Creates an exchange at current prices. The request ids of the new requests are its idempotency key.
     public init(requests: [Replacement]) { self.requests = requests }
 
-    /// An exchange that can keep the fare: see ``keepsFare``.
+    /// Creates an exchange that keeps the fares of the replaced bookings if `keepsFare` is true.
     public init(requests: [Replacement], keepsFare: Bool) {
         self.requests = requests
         self.keepsFare = keepsFare
@@ -48,14 +51,16 @@ public struct TripExchange: Encodable, Sendable, Equatable {
 
     static let fieldNames = ["requests", "keep_fare"]
 
-    /// Writes `keep_fare` only if it is set.
+    /// Encodes the field `requests`, and `keep_fare` if ``keepsFare`` is true.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: FieldName.self)
         try container.encode(requests, forKey: FieldName(stringValue: "requests"))
         if keepsFare { try container.encode(true, forKey: FieldName(stringValue: "keep_fare")) }
     }
 
-    /// Reads a body. As in a group, a request with other problems than its ids is rejected later.
+    /// Parses a message body. A request with invalid fields stays in the exchange, so that booking-intake can reject
+    /// all requests together.
+    /// - Throws: ``CommandError`` if the list or an id is invalid, or if a booking is replaced twice.
     public static func read(_ body: [UInt8]) throws(CommandError) -> TripExchange {
         var fields = try Fields.of(body, named: fieldNames)
         let objects = fields.required("requests", .objects(BookingGroup.sizes, each: "like a booking.request"))
@@ -76,16 +81,16 @@ public struct TripExchange: Encodable, Sendable, Equatable {
     }
 }
 
-/// The reply to `trip.exchange`.
+/// The reply to `trip.exchange`, with the status of each new booking. A rejected exchange also gets this reply.
 public struct ExchangeAnswer: Codable, Sendable, Equatable {
-    /// The trip's group; absent for a trip without a group.
+    /// The id of the trip's group; nil for a trip without a group.
     public let groupID: String?
     /// The new bookings, in the order of the requests. If they are rejected, the trip is unchanged, unless the airline
     /// has cancelled their flight while they were pending.
     public let bookings: [GroupAnswer.Line]
-    /// The trip, if a passenger's flights are now out of order; otherwise absent.
+    /// A list with this trip if the exchange has put a passenger's flights out of order; otherwise nil.
     public let brokenTrips: [BrokenTrip]?
-    /// The fields of the exchange and of its requests that had no effect; absent if there are none.
+    /// The names of the fields of the exchange and its requests that had no effect; nil if there are none.
     public let ignored: [String]?
 
     package init(groupID: String?, bookings: [GroupAnswer.Line], brokenTrip: BrokenTrip?, ignored: [String]) {

@@ -1,12 +1,13 @@
-/// The body of an AMQP 1.0 message that is a value, not data. RabbitMQ passes it on in the encoding of AMQP 1.0.
+/// Reads the body of an AMQP 1.0 message that has an amqp-value section instead of a data section. RabbitMQ delivers
+/// such a body in the binary encoding of AMQP 1.0.
 package enum AMQPValueSection {
-    /// Completes a sentence that begins with "the body".
+    /// The explanation for a body that cannot be read. It completes a sentence that begins with "the body".
     static let description = "is a value of AMQP 1.0; only a text or binary value with JSON can be read"
 
-    /// A described type whose descriptor is the small number 0x77 (AMQP 1.0, part 3, 3.2.8).
+    /// The first bytes of the section: a described type with the descriptor 0x77 (AMQP 1.0, part 3, 3.2.8).
     private static let descriptor: [UInt8] = [0x00, 0x53, 0x77]
 
-    /// Whether a body is such a section, with any value.
+    /// Whether a body is an amqp-value section, whatever the type of its value.
     static func matches(_ body: [UInt8]) -> Bool { body.starts(with: descriptor) }
 
     /// The bytes of the section's text or binary value; nil for other values and other bodies.

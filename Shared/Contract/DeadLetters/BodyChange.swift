@@ -1,28 +1,30 @@
-/// An edit that can be applied to the bodies of many dead letters. Its steps run in the order of its fields.
+/// An edit that can be applied to the bodies of many dead letters. The steps run in this order: ``unpack``,
+/// ``program``, ``rename``, ``remove`` and ``set``. A step that is nil is skipped.
 public struct BodyChange: Sendable, Equatable {
     /// Whether to remove the sender's envelopes and encodings; see ``Packaging``.
     public var unpack: Bool?
-    /// A program in jq, which gets the body and returns the new one.
+    /// A jq program that turns the old body into the new body.
     public var program: String?
-    /// The new names of fields, by their present names.
+    /// The new name of each field to rename, keyed by the current name.
     public var rename: [String: String]?
-    /// Fields to be removed.
+    /// The names of the fields to remove.
     public var remove: [String]?
-    /// The new values of fields. A value that is not JSON is taken as text.
+    /// The new value of each field to set, keyed by name. A value is parsed as JSON if possible, and otherwise used as
+    /// a string.
     public var set: [String: String]?
 
-    /// A change that changes nothing.
+    /// Creates a change without steps.
     public init() {}
 
-    /// Whether it changes nothing.
+    /// Whether the change has no steps.
     public var isEmpty: Bool { unpack != true && program == nil && !changesFields }
 
     private var changesFields: Bool { rename?.isEmpty == false || remove?.isEmpty == false || set?.isEmpty == false }
 
-    /// Renames, removes and sets the fields of a body. The other steps are not applied here.
+    /// Returns the body after the steps ``rename``, ``remove`` and ``set``. The other steps are not applied.
     ///
-    /// A number or Boolean is set as text if the field's rule wants text: `request_id=20260417`.
-    /// - Parameter routingKey: the message's key, which selects the rules.
+    /// A value that looks like a number or a Boolean is set as a string if the field requires a string, as in
+    /// `request_id=20260417`. `routingKey` selects the message type whose rules determine that.
     /// - Throws: ``Unreadable`` if the body is not a JSON object.
     public func withFields(_ body: [UInt8], routingKey: String) throws(Unreadable) -> [UInt8] {
         guard changesFields else { return body }
@@ -36,7 +38,7 @@ public struct BodyChange: Sendable, Equatable {
             draft.set(name, to: value == nil ? JSON.text(text) : Array(text.utf8))
             if value?.number != nil || value?.bool != nil { ambiguous.insert(name) }
         }
-        // An event reports only its first wrong field, so check again after each fix.
+        // Validating an event reports only its first invalid field, so validate again after each fix.
         while !ambiguous.isEmpty,
             let problem = BodyCheck.problems(of: draft.body, routingKey: routingKey).first(where: {
                 ambiguous.contains($0.field)
@@ -53,7 +55,7 @@ public struct BodyChange: Sendable, Equatable {
 }
 
 extension Rules {
-    /// Names of fields, with or without texts; no message has more than a hundred.
+    /// A list of field names. The limit here and in `fieldTexts` is 100, because no message has more fields.
     static let fieldNames = Rule<[String]>(expectation: "a list of at most 100 names") { value in
         guard let names = value.array?.map(\.string), names.count <= 100, !names.contains(nil) else { return nil }
         return names.compactMap(\.self)

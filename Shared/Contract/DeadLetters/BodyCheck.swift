@@ -1,7 +1,8 @@
-/// Finds what is wrong with the body of a dead letter.
+/// Validates the body of a dead letter against the rules of its message type.
 public enum BodyCheck {
-    /// The problems of a message with this routing key; the field is `body` for a problem of the whole. If the
-    /// rules of the message are not known here, it only has to be a JSON object.
+    /// Returns the problems of a body that is sent with this routing key; empty if the body is valid.
+    ///
+    /// A problem of the whole message has the field `body`. With an unknown routing key, any JSON object is valid.
     public static func problems(of body: [UInt8], routingKey: String) -> [Problem] {
         if let route = RouteTable.find(routingKey)?.route { return route.problems(body) }
         do {
@@ -12,9 +13,10 @@ public enum BodyCheck {
         }
     }
 
-    /// The packaging that may be why a body can't be read, as the end of a sentence that begins with "the body".
+    /// Describes the packaging that may make a body unreadable; nil if none is found. The text completes a sentence
+    /// that begins with "the body".
     package static func packaging(of body: [UInt8], routingKey: String) -> String? {
-        // Commands and queries of other systems are read in any spelling.
+        // The field names of external commands and queries are accepted in any spelling, so they cannot be the cause.
         let readsSpellings = RouteTable.find(routingKey)?.route.senders.isEmpty == false
         return Packaging.describe(body, except: readsSpellings ? .names : nil)
     }

@@ -1,13 +1,14 @@
-/// Tells whether a dead letter is about one of some bookings.
+/// Detects whether a dead letter refers to any booking in a set of request ids.
 package struct BookingMentions: Sendable {
     private let requestIDs: Set<ArraySlice<UInt8>>
 
-    /// The bytes that the longest list of ids can take, with indentation.
+    /// The maximum size in bytes of an indented `request_ids` list, and therefore the distance to search back for its
+    /// key.
     private static let maxListSize = 5_000
 
     package init(of requestIDs: [String]) { self.requestIDs = Set(requestIDs.map { ArraySlice($0.utf8) }) }
 
-    /// Whether a message id is that of a booking, or of one of its events.
+    /// Whether a message id is one of the request ids, or the id of an event about one of the bookings.
     package func occur(inMessageID messageID: String?) -> Bool {
         guard let messageID else { return false }
         let bytes = ArraySlice(messageID.utf8)
@@ -21,8 +22,8 @@ package struct BookingMentions: Sendable {
         }
     }
 
-    /// Whether a body has a booking's id in `request_id`, `replaces` or `request_ids`. The body may be broken, so it is
-    /// not parsed.
+    /// Whether a body has one of the ids in `request_id`, `replaces` or `request_ids`. The bytes are searched without
+    /// parsing, because the body may be malformed.
     package func occur(inBody body: [UInt8]) -> Bool {
         if requestIDs.isEmpty { return false }
         return body.split { !Contract.isOfID($0) }.contains { word in
@@ -41,7 +42,7 @@ package struct BookingMentions: Sendable {
 }
 
 extension LetterLine {
-    /// Whether its message id or its body names the booking.
+    /// Whether the dead letter's message id or body refers to the booking.
     package func mentions(booking requestID: String) -> Bool {
         let mentions = BookingMentions(of: [requestID])
         return mentions.occur(inMessageID: messageID) || mentions.occur(inBody: bytes ?? [])

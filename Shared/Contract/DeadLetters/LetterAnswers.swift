@@ -1,46 +1,46 @@
-/// A dead letter as lists show it.
+/// The summary of a dead letter in a ``LetterPage``.
 public struct LetterLine: Codable, Sendable, Equatable {
-    /// 16 hexadecimal digits. It stays the same when the broker redelivers the letter.
+    /// The dead letter's permanent id, 16 hexadecimal digits. It does not change when the broker redelivers the letter.
     public var id = ""
-    /// The queue it came from.
+    /// The queue in which the message failed.
     public var queue = ""
-    /// Why it failed, as one word such as `not_json_object`.
+    /// The cause of the failure as a code, such as `not_json_object`.
     public var reason = ""
-    /// Why it failed, for people.
+    /// The cause of the failure as text for people.
     public var detail = ""
-    /// When its service gave it up.
+    /// The time at which the message was dead-lettered.
     public var at = Timestamp.earliest
-    /// How often it has failed.
+    /// The number of failed attempts to process the message.
     public var attempts = 0
-    /// What became of it.
+    /// Whether the dead letter is open, being replayed, replayed or discarded.
     public var status = LetterStatus.open
-    /// The group of letters with the same kind of error.
+    /// The id that all dead letters with the same kind of error share.
     public var group = ""
-    /// The service that gave up on it; `nil` if it was none of ours.
+    /// The service that dead-lettered the message; nil if no Caramelo service did.
     public var service: String?
-    /// The id that its sender gave it.
+    /// The AMQP `message_id` of the message; nil if it has none.
     public var messageID: String?
     /// The sender's login, as verified by the broker; `nil` if the message had no `user_id`.
     public var login: String?
-    /// The exchange that it was first published to.
+    /// The exchange to which the message was originally published.
     public var exchange = ""
-    /// The routing key that it was first published with.
+    /// The routing key with which the message was originally published.
     public var routingKey = ""
-    /// The error of its first failure, if it is known.
+    /// The error of the first failed attempt; nil if it is unknown.
     public var firstError: String?
-    /// When it first failed, if that is known; else the same as `at`.
+    /// The time of the first failed attempt, or the same as ``at`` if that time is unknown.
     public var firstFailedAt = Timestamp.earliest
-    /// The size of its body in bytes.
+    /// The size of the message body in bytes.
     public var size = 0
     /// The body, if it was requested, is UTF-8 and fits into the reply.
     public private(set) var body: String?
     /// The body in base64, if it was requested, is not UTF-8 and fits into the reply.
     public private(set) var bodyBase64: String?
 
-    /// A line to be filled in.
+    /// Creates a line with empty values, whose properties the caller then sets.
     public init() {}
 
-    /// The body, if the line has it.
+    /// The body, decoded from ``body`` or ``bodyBase64``; nil if the line has neither.
     public var bytes: [UInt8]? {
         get { [UInt8](text: body, base64: bodyBase64) }
         set { (body, bodyBase64) = newValue?.textOrBase64 ?? (nil, nil) }
@@ -59,29 +59,30 @@ public struct LetterLine: Codable, Sendable, Equatable {
 }
 
 extension [UInt8] {
-    /// The bytes of a field that is sent as text, or in base64 if it is not UTF-8; `nil` if both are absent.
+    /// Decodes bytes that a message carries either as text or, if they are not UTF-8, in Base64. Fails if `text` is nil
+    /// and `base64` is nil or invalid.
     public init?(text: String?, base64: String?) {
         guard let bytes = text.map({ Array($0.utf8) }) ?? base64.flatMap(Base64.decode) else { return nil }
         self = bytes
     }
 
-    /// The same for a message.
+    /// The bytes as a message carries them: as text if they are UTF-8, and otherwise in Base64.
     var textOrBase64: (text: String?, base64: String?) {
         let text = String(validating: self, as: UTF8.self)
         return (text, text == nil ? Base64.encode(self) : nil)
     }
 }
 
-/// A page of letters, the latest first.
+/// The reply to `dead-letter.list`: one page of dead letters.
 public struct LetterPage: Codable, Sendable, Equatable {
-    /// The letters.
+    /// The dead letters of this page, newest first.
     public let letters: [LetterLine]
-    /// The `after` of the query for the next page; `nil` on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: Int?
-    /// How many letters all pages have; `nil` if that was not counted.
+    /// The number of dead letters on all pages; nil except on the first page of a query without `contains`.
     public let total: Int?
 
-    /// A page with these letters.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(letters: [LetterLine], next: Int?, total: Int?) {
         self.letters = letters
         self.next = next
@@ -89,53 +90,53 @@ public struct LetterPage: Codable, Sendable, Equatable {
     }
 }
 
-/// What a replay is doing.
+/// The state of a replay of dead letters.
 public enum ReplayState: String, Codable, Sendable, CaseIterable {
-    /// It sends letters, or waits for results.
+    /// The replay is sending dead letters, or waiting for their results.
     case running
-    /// It sends nothing until it is resumed. Somebody has paused it, or letters have failed again.
+    /// The replay sends nothing until it is resumed, because an operator has paused it or messages have failed again.
     case stopped
-    /// All its letters were sent and have a result.
+    /// All dead letters of the replay were sent and have a result.
     case finished
 }
 
-/// How far a replay is.
+/// The progress of a replay of dead letters.
 public struct ReplayReport: Codable, Sendable, Equatable {
-    /// The replay's id.
+    /// The replay's id, with which it can be paused and resumed.
     public let replay: String
-    /// What it is doing.
+    /// Whether the replay is running, stopped or finished.
     public var state = ReplayState.running
-    /// Why it is stopped.
+    /// The reason why the replay is stopped; nil in the other states.
     public var note: String?
-    /// How many letters it has.
+    /// The number of dead letters in the replay.
     public var letters = 0
-    /// How many of them are done: sent, or skipped because they were no longer open.
+    /// The number of dead letters that were sent, or skipped because they were no longer open.
     public var position = 0
-    /// How many were sent.
+    /// The number of dead letters that were sent back to their queues.
     public var sent = 0
-    /// How many of those took effect.
+    /// The number of sent messages that were processed successfully.
     public var succeeded = 0
-    /// How many of those failed again.
+    /// The number of sent messages that failed again.
     public var failed = 0
-    /// Who began it.
+    /// The operator who started the replay.
     public var by: String?
-    /// Why.
+    /// The reason that the operator gave for the replay; nil if there is none.
     public var why: String?
-    /// When.
+    /// The time at which the replay was started.
     public let at: Timestamp
 
-    /// The report of a replay that has just begun.
+    /// Creates the report of a running replay, with zero counts.
     public init(replay: String, at: Timestamp) {
         self.replay = replay
         self.at = at
     }
 }
 
-/// Replays, the latest first, at most 50.
+/// The reply to `dead-letter.replays`.
 public struct ReplayList: Codable, Sendable, Equatable {
-    /// The replays.
+    /// Up to 50 replays, newest first.
     public let replays: [ReplayReport]
 
-    /// A list of these replays.
+    /// Creates a reply from replays that are already sorted and limited.
     public init(replays: [ReplayReport]) { self.replays = replays }
 }

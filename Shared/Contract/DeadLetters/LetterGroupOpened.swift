@@ -1,25 +1,26 @@
-/// The event `dead-letter.group.opened`: a letter has arrived in a group that had no unresolved letter.
+/// The event `dead-letter.group.opened`, which reports a dead letter with a kind of error that no other unresolved dead
+/// letter has. Use it to alert operators.
 public struct LetterGroupOpened: Event {
-    /// `dead-letter.group.opened`.
+    /// The event's name, `dead-letter.group.opened`.
     public private(set) var event = RoutingKey.letterGroupOpened
-    /// The `message_id`, the same however often the event is published.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public let eventID: String
-    /// When the letter was given up.
+    /// The time at which the message was dead-lettered.
     public let occurredAt: Timestamp
-    /// The group.
+    /// The id that all dead letters with this kind of error share.
     public let group: String
-    /// The letter.
+    /// The id of the dead letter that has opened the group.
     public let letter: String
-    /// The queue it came from.
+    /// The queue in which the message failed.
     public let queue: String
-    /// The service that gave up on it; `nil` if it was none of ours.
+    /// The service that dead-lettered the message; nil if no Caramelo service did.
     public let service: String?
-    /// Why, as one word.
+    /// The cause of the failure as a code, such as `not_json_object`.
     public let reason: String
-    /// What the errors of the group have in common.
+    /// The text that the errors of the group have in common.
     public let signature: String
 
-    /// The event for a letter. `signature` is what the errors of its group have in common.
+    /// Creates the event for the dead letter that has opened a group with this signature.
     public init(_ letter: LetterLine, signature: String) {
         eventID = "\(letter.group).\(letter.id).\(letter.at.milliseconds)"
         occurredAt = letter.at
@@ -31,7 +32,7 @@ public struct LetterGroupOpened: Event {
         self.signature = signature
     }
 
-    /// Always, since it has no numbers.
+    /// Always true, because the event has no numbers.
     public var isInRange: Bool { true }
 
     private enum CodingKeys: String, CodingKey {

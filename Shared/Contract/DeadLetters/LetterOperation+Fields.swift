@@ -1,5 +1,6 @@
 extension LetterOperation {
-    /// The fields that the operation uses. A command without `dry_run` among them refuses a ``DryRun``.
+    /// Returns the names of the fields that the operation uses. A command whose list lacks `dry_run` refuses a
+    /// ``DryRun``.
     func fieldNames(for question: LetterQuestion) -> [String] {
         let selection = ["ids", "queue", "reason", "service", "group", "since", "until", "contains", "status"]
         let author = ["by", "why"]

@@ -1,28 +1,28 @@
 /// The queries and commands about dead letters.
 public enum LetterOperation: String, Sendable, CaseIterable {
-    /// The letters of a selection, the latest first, a page at a time. The reply is a ``LetterPage``.
+    /// Lists the selected dead letters in pages, newest first. The reply is a ``LetterPage``.
     case list
-    /// The groups of letters with the same kind of error.
+    /// Groups the selected dead letters by their kind of error.
     case summary
-    /// One letter with everything that is known of it.
+    /// Returns one dead letter with its headers, problems and history.
     case show
-    /// Complete letters as JSON lines, a piece at a time.
+    /// Exports complete dead letters as JSON Lines, in chunks.
     case export
-    /// Sends letters back to the queues they came from. The reply is a ``ReplayReport``.
+    /// Sends dead letters back to their original queues. The reply is a ``ReplayReport``.
     case replay
-    /// The replays, the latest first. The reply is a ``ReplayList``.
+    /// Lists the replays, newest first. The reply is a ``ReplayList``.
     case replays
     /// Stops a replay. The reply is a ``ReplayReport``.
     case pause
     /// Resumes a stopped replay. The reply is a ``ReplayReport``.
     case resume
-    /// Gives one letter another body, or changes the bodies of a selection.
+    /// Replaces the body of one dead letter, or transforms the bodies of a selection.
     case edit
-    /// Marks letters as of no use.
+    /// Marks dead letters as no longer needed.
     case discard
-    /// Takes back a discard or an edit.
+    /// Reverts a discard or an edit.
     case undo
 
-    /// Such as `dead-letter.list`.
+    /// The routing key of the operation, such as `dead-letter.list`.
     public var routingKey: String { "dead-letter." + rawValue }
 }

@@ -1,68 +1,71 @@
-/// The body of every query and command about dead letters. Each operation reads the fields that it needs.
+/// The request for any ``LetterOperation``. Each operation uses only some of the properties, and ignores the others.
 public struct LetterQuestion: TableMessage {
-    /// How fast a replay sends letters.
+    /// The strategy by which a replay sends dead letters.
     public enum Pace: String, Encodable, Sendable, CaseIterable {
-        /// In steps of 1, 2, 5, 20, 100, then 500. Each step waits until all earlier letters have taken effect.
+        /// Sends batches of 1, 2, 5, 20, 100 and then 500 dead letters. Each batch starts after all earlier messages
+        /// were processed successfully.
         case canary
-        /// As fast as the rate allows.
+        /// Sends the dead letters as fast as ``LetterQuestion/rate`` allows.
         case all
     }
 
-    /// Which letters.
+    /// The dead letters to which the operation applies.
     public var selection = LetterSelection()
-    /// Which letter.
+    /// For `show`, `edit` and `undo`: the id of a single dead letter.
     public var id: String?
-    /// `list`, `export`, `edit` of a selection: where to continue. It is `next` of the last reply.
+    /// For `list`, `export` and the `edit` of a selection: the `next` of the previous reply; nil to start.
     public var after: Int?
-    /// `export`: how much of the next letter is still missing. It is `skip` of the last reply.
+    /// For `export`: the `skip` of the previous reply, which is the number of bytes that remain of a dead letter that
+    /// was split between chunks.
     public var skip: Int?
-    /// `list`: how many letters, 1 to 1000.
+    /// For `list`: the maximum number of dead letters on a page, 1 to 1,000; nil means 100.
     public var limit: Int?
-    /// `list`: whether to include the bodies.
+    /// For `list`: whether to include the message bodies.
     public var bodies: Bool?
-    /// Who asks, 1 to 100 characters; needed for changes.
+    /// The operator's name for the history, 1 to 100 characters. Commands require it.
     public var by: String?
-    /// The reason; needed to discard.
+    /// The reason for the action, 1 to 500 characters, for the history. `discard` requires it.
     public var why: String?
-    /// `discard`: whether to delete the letters for good, with their history. They must be named by their ids.
+    /// For `discard`: whether to delete the dead letters and their history permanently. The selection must name them by
+    /// id.
     public var purge: Bool?
-    /// `undo`: the id of the action.
+    /// For `undo`: the id of the discard or edit to revert.
     public var action: String?
-    /// `edit`: the new body as text.
+    /// For `edit`: the new body as text.
     private var body: String?
-    /// `edit`: the new body in base64, where it is not UTF-8.
+    /// For `edit`: the new body in Base64, if it is not UTF-8.
     private var bodyBase64: String?
-    /// `edit` of a selection: the change.
+    /// For the `edit` of a selection: the transformation to apply to each body.
     public var change = BodyChange()
-    /// `edit`: whether to keep a body that is not valid.
+    /// For `edit`: whether to store a new body even if it is invalid.
     public var anyway: Bool?
-    /// `replay`: by default a canary.
+    /// For `replay`: the sending strategy; nil means `canary`.
     public var pace: Pace?
-    /// `replay`: how many letters a second at most.
+    /// For `replay`: the maximum number of dead letters per second, 1 to 100,000.
     public var rate: Int?
-    /// `replay`: how many letters may fail again before it stops; 0 by default.
+    /// For `replay`: the number of messages that may fail again without stopping the replay; nil means 0.
     public var mostFailures: Int?
-    /// `replay`, `edit` of a selection: only say what would happen.
+    /// For `replay` and the `edit` of a selection: whether only to report what would happen.
     public var dryRun: Bool?
-    /// `pause`, `resume`, `replays`: the id of the replay.
+    /// For `pause`, `resume` and `replays`: the id of the replay.
     public var replay: String?
 
-    /// `edit`: the new body.
+    /// For the `edit` of one dead letter: the bytes of the new body.
     public var newBody: [UInt8]? {
         get { [UInt8](text: body, base64: bodyBase64) }
         set { (body, bodyBase64) = newValue?.textOrBase64 ?? (nil, nil) }
     }
 
-    /// A query without fields.
+    /// Creates a request with the default selection, which is all unresolved dead letters.
     public init() {}
 
-    /// A query about one letter.
+    /// Creates a request about the dead letter with this id.
     public init(id: String) { self.id = id }
 
-    /// A query about a selection.
+    /// Creates a request about the dead letters that match a selection.
     public init(_ selection: LetterSelection) { self.selection = selection }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields: [MessageField<Self>] = [
         MessageField("ids", \.selection.ids, Rules.letterIDs),
         MessageField("queue", \.selection.queue, Rules.name),

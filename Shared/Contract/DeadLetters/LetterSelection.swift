@@ -1,62 +1,65 @@
-/// What became of a dead letter.
+/// The stage that a dead letter has reached in its handling by operators.
 public enum LetterStatus: String, Codable, Sendable, CaseIterable {
-    /// Nothing was done yet.
+    /// The dead letter waits for an operator's decision.
     case open
-    /// It was sent back to its queue, and has no result yet.
+    /// The message was sent back to its queue, and has no result yet.
     case replaying
-    /// It was sent back, and took effect.
+    /// The message was sent back to its queue, and was processed successfully.
     case replayed
-    /// Somebody marked it as of no use.
+    /// An operator has marked the dead letter as no longer needed.
     case discarded
 
-    /// Whether nothing is left to do.
+    /// Whether the dead letter was replayed or discarded, and so needs no further action.
     public var isResolved: Bool { self == .replayed || self == .discarded }
 }
 
-/// Selects the letters that match all of its conditions. Commands, pages and messages share it.
+/// A filter for dead letters, which the command line, the web page and the messages share. A dead letter must match
+/// every condition that is not nil.
 public struct LetterSelection: Sendable, Equatable {
-    /// The statuses to select.
+    /// A filter for the ``LetterStatus`` of a dead letter.
     public enum Status: String, Encodable, Sendable, CaseIterable {
         case open, replaying, replayed, discarded
-        /// Open and replaying.
+        /// Selects the statuses `open` and `replaying`.
         case unresolved
+        /// Selects every status.
         case all
 
-        /// Whether it selects letters of that status.
+        /// Returns whether the filter selects dead letters with this status.
         public func includes(_ status: LetterStatus) -> Bool {
             self == .all || (self == .unresolved && !status.isResolved) || rawValue == status.rawValue
         }
     }
 
-    /// Only letters with these ids, of any status unless one is given.
+    /// Selects the dead letters with these ids, whatever their status unless ``status`` is set.
     public var ids: [String]?
-    /// The queue they came from.
+    /// Selects the messages that failed in this queue.
     public var queue: String?
-    /// Why they were given up.
+    /// Selects the dead letters with this reason code, such as `not_json_object`.
     public var reason: String?
-    /// The service that gave them up.
+    /// Selects the messages that this service dead-lettered.
     public var service: String?
-    /// Their group.
+    /// Selects the dead letters of the group with this id.
     public var group: String?
-    /// Letters that became dead letters at this time or later.
+    /// Selects the messages that were dead-lettered at or after this time.
     public var since: Timestamp?
-    /// Letters that were given up before this time.
+    /// Selects the messages that were dead-lettered before this time.
     public var until: Timestamp?
-    /// A text to find in the body, the error or the message id; case-sensitive.
+    /// Selects the dead letters whose body, error or message id contains this text. The search is case-sensitive.
     public var contains: String?
-    /// By default the unresolved letters.
+    /// Selects dead letters by status. For the meaning of nil, see ``effectiveStatus``.
     public var status: Status?
 
-    /// Every unresolved letter.
+    /// Creates a selection of all unresolved dead letters.
     public init() {}
 
-    /// Whether it differs from the default selection, which is all unresolved letters.
+    /// Whether any condition is set. Commands that replay, edit or discard dead letters require a condition.
     public var isNarrow: Bool { self != LetterSelection() }
 
-    /// The status, or the default.
+    /// The status filter that applies: ``status`` if it is set, else `all` with ``ids`` and `unresolved` without.
     public var effectiveStatus: Status { status ?? (ids == nil ? .unresolved : .all) }
 
-    /// The same selection without future letters, so that a command changes only what its user has seen.
+    /// The selection restricted to the dead letters that exist at present, so that a command affects only what its user
+    /// has seen.
     public var untilNow: LetterSelection {
         var selection = self
         if ids == nil { selection.until = min(until ?? .latest, .now) }

@@ -1,6 +1,6 @@
-/// An envelope or encoding that keeps a service from reading a message, as recognised from the body.
+/// An envelope or encoding that can keep a service from reading a message. It is detected from the body alone.
 ///
-/// Each text completes a sentence that begins with "the body".
+/// Each raw value completes a sentence that begins with "the body".
 public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     case gzip = "is compressed with gzip"
     case deflate = "is compressed with deflate"
@@ -15,38 +15,38 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     case celery = "is a task of Celery"
     case names = "has names that are not in snake_case"
 
-    /// The end of the sentence.
+    /// The raw value, such as "is compressed with gzip".
     public var description: String { rawValue }
 
-    /// The outermost packaging of a body.
+    /// One layer of packaging, and the bytes inside it.
     public struct Layer: Sendable {
-        /// The kind of packaging.
+        /// The envelope or encoding of this layer.
         public let kind: Packaging
-        /// The body without it; `nil` if it is compressed.
+        /// The body without this layer; nil if the layer is a compression, which this module cannot undo.
         public let contents: [UInt8]?
     }
 
-    /// The outermost packaging of a body; `nil` if none is found.
+    /// Returns the outermost packaging of a body; nil if none is detected.
     public static func of(_ body: [UInt8]) -> Packaging? { layer(of: body)?.kind }
 
-    /// The end of a sentence about the outermost packaging of a body; `nil` if none is found.
+    /// Describes the outermost packaging of a body; nil if none is detected, or if it is `ignoredKind`.
     static func describe(_ body: [UInt8], except ignoredKind: Packaging? = nil) -> String? {
         if AMQPValueSection.matches(body) { return AMQPValueSection.description }
         return of(body).flatMap { $0 == ignoredKind ? nil : $0.description }
     }
 
-    /// Adds the packaging of a body, if one is found, to an error about that body.
-    /// - Parameter harmless: packaging that is not the error's cause.
+    /// Appends the packaging of a body, if any is detected, to an error about that body.
+    /// - Parameter ignoredKind: a packaging that cannot be the cause of the error.
     static func explain(_ error: Unreadable, of body: [UInt8], except ignoredKind: Packaging? = nil) -> Unreadable {
         guard let kind = describe(body, except: ignoredKind) else { return error }
         let connective = error.reason == .notUTF8 ? ": it" : "; the body"
         return Unreadable(error.reason, "\(error.detail)\(connective) \(kind)", code: error.code)
     }
 
-    /// The outermost packaging of a body, and the body without it; `nil` if none is found.
+    /// Returns the outermost packaging of a body together with its contents; nil if none is detected.
     public static func layer(of body: [UInt8]) -> Layer? {
         if body.starts(with: [0x1F, 0x8B]) { return Layer(kind: .gzip, contents: nil) }
-        // Its first byte is zero, as in UTF-16.
+        // An amqp-value section begins with a zero byte, and would be mistaken for UTF-16.
         if AMQPValueSection.matches(body) { return nil }
         if let object = try? JSON.parse(body) { return envelope(object) ?? names(object, body) }
         guard let text = String(validating: body[JSON.lengthOfMark(body)...], as: UTF8.self) else {
@@ -59,7 +59,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
 
     // MARK: Envelopes
 
-    /// Whether an object is a library's envelope, even one without a message that can be read.
+    /// Whether an object is the envelope of a messaging library, even if the envelope has no readable message.
     static func isEnvelope(_ object: JSON.Object) -> Bool {
         let isMassTransit = object["messageType"]?.kind == .array && object["message"] != nil
         return isMassTransit || envelope(object) != nil
@@ -84,7 +84,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
         if object["pattern"] != nil, let data = object["data"], data.kind == .object {
             return Layer(kind: .nestJS, contents: Array(data.spelling))
         }
-        // Celery's first protocol. In the second one, the body has only the arguments.
+        // This is version 1 of Celery's protocol. In version 2, the body has only the arguments: see `task`.
         if object["task"]?.string != nil, let contents = argument(object["args"], object["kwargs"]) {
             return Layer(kind: .celery, contents: contents)
         }
@@ -96,7 +96,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
         return argument(parts[0], parts[1]).map { Layer(kind: .celery, contents: $0) }
     }
 
-    /// The named arguments of a task, or its only argument.
+    /// Returns the keyword arguments of a Celery task, or else its only positional argument.
     private static func argument(_ list: JSON.Value?, _ named: JSON.Value?) -> [UInt8]? {
         if let named, let object = named.object, !object.members.isEmpty { return Array(named.spelling) }
         guard let list = list?.array else { return nil }
@@ -105,11 +105,11 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
         return Array(list[0].spelling)
     }
 
-    /// Finds names such as `requestId`, `RequestID` and `request-id` instead of `request_id`.
+    /// Detects names such as `requestId`, `RequestID` and `request-id`, and converts them to snake case.
     private static func names(_ object: JSON.Object, _ body: [UInt8]) -> Layer? {
         let names = Set(object.names)
         let misspelled = names.filter { !names.contains(snakeCase($0)) }
-        // The names in another system's message may be right.
+        // A message without any of Caramelo's fields belongs to another system, whose names may be correct.
         guard !misspelled.isEmpty, misspelled.contains(where: { identifyingFields.contains(snakeCase($0)) }),
             var draft = try? JSON.Draft(body)
         else { return nil }
@@ -117,7 +117,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
         return Layer(kind: .names, contents: draft.body)
     }
 
-    /// Fields by which our messages are recognised.
+    /// The fields by which a message is recognised as one of Caramelo's.
     private static let identifyingFields: Set<String> = [
         "request_id", "passenger_name", "flight_id", "base_fare", "group_id",
     ]
@@ -150,7 +150,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
         return Layer(kind: .base64, contents: contents)
     }
 
-    /// Whether the first two bytes are a zlib header (RFC 1950): a method, and a check of both bytes.
+    /// Whether the first two bytes are a zlib header (RFC 1950): the deflate method, a window size and a checksum.
     private static func isZlib(_ body: [UInt8]) -> Bool {
         body.count > 2 && body[0] & 0x0F == 8 && body[0] >> 4 <= 7 && (Int(body[0]) << 8 | Int(body[1])) % 31 == 0
     }

@@ -1,14 +1,16 @@
-/// An event about a booking. After PostgreSQL may have gone back in time, its id ends with the epoch in which it
-/// happened. So it differs from the id of a lost event about the same request.
+/// An event about a booking, whose id can name an epoch.
+///
+/// A restore or failover of PostgreSQL can lose data, and begins a new epoch. From then on, event ids end with the
+/// epoch, so that listeners do not mistake a new event for a duplicate of a lost event about the same request.
 package protocol BookingEvent: Event {
     var eventID: String { get set }
 }
 
 extension BookingEvent {
-    /// The epoch in its id; nil for the first one, which has no name.
+    /// The epoch in the event's id; nil for the first epoch, which adds no suffix.
     package var epoch: Int? { EventID.split(eventID).epoch }
 
-    /// The event with the id that it has in that epoch.
+    /// Returns the event with the id that it has in `epoch`.
     package func inEpoch(_ epoch: Int?) -> Self {
         guard let epoch else { return self }
         var event = self
@@ -18,8 +20,8 @@ extension BookingEvent {
 }
 
 extension EventID {
-    /// An id without its epoch, and the epoch. An id without one ends with a kind or a number, so the two can't be
-    /// confused.
+    /// Splits an id into its plain form and its epoch suffix, such as `.e2`. A plain id ends with an event kind or a
+    /// number, so its end cannot be mistaken for an epoch.
     package static func split(_ id: String) -> (plain: Substring, epoch: Int?) {
         let bytes = id.utf8
         guard let dot = bytes.lastIndex(of: UInt8(ascii: ".")) else { return (id[...], nil) }

@@ -1,5 +1,5 @@
 extension BookingOutcome {
-    /// The state of a decided booking as people see it. In messages, a replaced booking has the status `cancelled`.
+    /// The status of a booking as it is shown to people. Messages give a replaced booking the status `cancelled`.
     package enum Standing: String, Sendable {
         case confirmed, rejected, cancelled
         case replaced = "exchanged"

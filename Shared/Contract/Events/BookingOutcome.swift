@@ -1,118 +1,131 @@
-/// A booking's outcome: the events `booking.confirmed`, `booking.rejected` and `booking.cancelled`. It is also the
-/// reply to `query.booking`, to a duplicate request, and to a `booking.request` with `reply_to`. Fields that a rejected
-/// booking lacks are nil, and absent from the JSON.
+/// A confirmed, rejected or cancelled booking.
+///
+/// This is the body of the events `booking.confirmed`, `booking.rejected` and `booking.cancelled`, and of the replies
+/// to `booking.request` and `query.booking`. Check ``status`` first: a rejected booking has no price, and omits the
+/// fields that were invalid in the request. Amounts are in minor units (hundredths) of ``currency``.
 public struct BookingOutcome: Event {
-    /// The final status; a confirmed booking may be cancelled later.
+    /// The result of a request. A rejection is final, but a confirmed booking can be cancelled later.
     public enum Status: String, Codable, Sendable, CaseIterable { case confirmed, rejected, cancelled }
 
-    /// Why a booking was rejected, in the order of the checks. Later reasons get no case, so that a `switch` stays
-    /// exhaustive: see ``BookingOutcome/rawReason``.
+    /// The reason for a rejection. The cases are in the order of the checks. Reasons that later releases add have no
+    /// case, so that a `switch` stays exhaustive: see ``BookingOutcome/rawReason``.
     public enum Reason: String, Codable, Sendable, CaseIterable {
-        /// The request breaks a rule; the problems say which.
+        /// A field of the request is invalid; ``BookingOutcome/problems`` has the details.
         case invalidRequest = "invalid_request"
-        /// It was accepted after its `expires_at`.
+        /// The request was processed after its `expires_at`.
         case expired
+        /// The destination is not registered.
         case unknownDestination = "unknown_destination"
+        /// The flight is not scheduled.
         case unknownFlight = "unknown_flight"
-        /// Also the reason of a cancellation.
+        /// The flight was cancelled. This is also the reason of the cancellations that `flight.cancel` causes.
         case flightCancelled = "flight_cancelled"
-        /// The flight goes elsewhere.
+        /// The flight has a different destination than the request.
         case wrongDestination = "wrong_destination"
+        /// The flight has departed.
         case flightDeparted = "flight_departed"
+        /// The flight has no free seat.
         case flightFull = "flight_full"
-        /// Another passenger of its group can't be booked.
+        /// Another request of the same group or exchange cannot be booked.
         case group
     }
 
-    /// `booking.` and the status.
+    /// The event's name, such as `booking.confirmed`.
     public private(set) var event: String
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When it was decided.
+    /// The time of the confirmation, rejection or cancellation.
     public private(set) var occurredAt: Timestamp
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// The final status.
+    /// Whether the booking is confirmed, rejected or cancelled.
     public private(set) var status: Status
-    /// Why it was rejected, or cancelled without a request, as on the wire.
+    /// The `reason` field as it was received: why the request was rejected, or why the booking was cancelled without a
+    /// request to cancel it. Nil otherwise. Compare it with the constants of `RawReason` in CarameloClient.
     public var rawReason: String?
-    /// ``rawReason`` as a case; nil if it is absent or unknown.
+    /// The case for ``rawReason``; nil if that property is nil, or has a value without a case in this version.
     public var reason: Reason? {
         get { rawReason.flatMap(Reason.init) }
         set { rawReason = newValue?.rawValue }
     }
-    /// What is wrong with the request; only with ``Reason/invalidRequest``.
+    /// The invalid fields of the request; nil unless the reason is `invalid_request`.
     public var problems: [Problem]?
-    /// Nil when invalid.
+    /// The passenger's name; nil if the field was invalid or has been erased.
     public var passengerName: String?
-    /// Whole years; nil when invalid.
+    /// The passenger's age in whole years; nil if the field was invalid.
     public var passengerAge: Int?
-    /// Trimmed; nil when invalid.
+    /// The customer's e-mail address, trimmed and in its original letter case; nil if the field was invalid or has been
+    /// erased.
     public var email: String?
-    /// In NFC; nil when invalid.
+    /// The destination's name in Unicode NFC; nil if the field was invalid.
     public var destination: String?
-    /// Nil when invalid.
+    /// Whether the passenger travels with a pet; nil if the field was invalid.
     public var hasPet: Bool?
-    /// Nil when invalid.
+    /// Whether the promotion applies; nil if the field was invalid.
     public var hasPromotion: Bool?
-    /// In minor units; nil when rejected.
+    /// The fare before discount and taxes, in minor units; nil for a rejection.
     public var baseFare: Int?
-    /// In minor units; nil when rejected.
+    /// The promotion's discount in minor units, 0 without the promotion; nil for a rejection.
     public var discount: Int?
-    /// In minor units; nil when rejected.
+    /// The tax without the pet tax, in minor units; nil for a rejection.
     public var tax: Int?
-    /// In minor units, 0 without a pet; nil when rejected.
+    /// The pet tax in minor units, 0 without a pet; nil for a rejection.
     public var petTax: Int?
-    /// In minor units; nil when rejected.
+    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units; nil for a rejection.
     public var totalPrice: Int?
-    /// ISO 4217; nil when rejected.
+    /// The ISO 4217 code of the amounts' currency; nil for a rejection.
     public var currency: String?
-    /// The points of the price, and the 500 of a first booking; nil when rejected.
+    /// The loyalty points that the booking has earned, including the 500 of a first booking; nil for a rejection.
     public var loyaltyPoints: Int?
-    /// Whether it is the address' first confirmed booking; nil when rejected.
+    /// Whether this is the first confirmed booking of the e-mail address; nil for a rejection.
     public var firstBooking: Bool?
-    /// When it was confirmed; only when cancelled. A cancellation reduces the statistics of that day.
+    /// For a cancellation, the time of the confirmation; otherwise nil. Reports subtract the booking from that day.
     public var confirmedAt: Timestamp?
-    /// The publisher of the request; nil for bookings that 0.1 has stored.
+    /// The publisher that sent the request; nil if release 0.1 has stored the booking.
     public var publisher: String?
-    /// As in the request.
+    /// The id of the booking's flight; nil if the booking has no flight.
     public var flightID: String?
-    /// When its flight departs; nil without a flight, and in the confirmations that 0.3 or earlier has stored.
+    /// The flight's departure time; nil without a flight, and in the confirmations that releases up to 0.3 have stored.
     public var departsAt: Timestamp?
-    /// The group with which it was booked.
+    /// The id of the booking's group; nil if the booking has no group.
     public var groupID: String?
-    /// The `request_id` of the booking that this booking replaces, if it was requested by `trip.exchange`.
+    /// The request id of the booking that this booking replaces; nil unless a ``TripExchange`` has requested it.
     public var replaces: String?
-    /// The `request_id` of the booking that has replaced this booking; only with the reason `exchanged`.
+    /// The request id of the booking that has replaced this booking; nil unless the reason is `exchanged`.
     public var replacedBy: String?
-    /// Where its flight departs, if the flight has an origin.
+    /// The flight's place of departure; nil if the flight has no origin.
     public var origin: String?
-    /// When its flight arrives, if the flight has an arrival.
+    /// The flight's arrival time; nil if the flight has none.
     public var arrivesAt: Timestamp?
-    /// The language of the passenger's mails, if the booking has one.
+    /// The language of the passenger's mails, `es` or `en`; nil if the booking has none.
     public var language: String?
-    /// The requested flight and its departure, if `flight.cancel` moved the booking while it was pending.
+    /// The requested flight and its departure time, if `flight.cancel` moved the booking while it was pending;
+    /// otherwise nil.
     public var movedFrom: BookingChanged.Before?
-    /// The departure when the seat was held, if the booking was confirmed with another departure.
+    /// The departure time when the seat was held, if the booking was confirmed with a different time; otherwise nil.
     public var heldDepartsAt: Timestamp?
-    /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
+    /// The actual total price in minor units, which differs from the request's `expected_total`; nil unless the reason
+    /// is `price_changed`.
     public var currentTotal: Int?
-    /// The passenger's phone number; only in replies.
+    /// The passenger's phone number. Only replies have it; in events it is always nil.
     public var phone: String?
-    /// The IANA name of the origin's time zone, if one is set. Only in the replies to queries.
+    /// The IANA name of the origin's time zone; nil if none is set. Only the replies to queries have it.
     public var originTimeZone: String?
-    /// The IANA name of the destination's time zone, if one is set. Only in the replies to queries.
+    /// The IANA name of the destination's time zone; nil if none is set. Only the replies to queries have it.
     public var destinationTimeZone: String?
-    /// The number of the latest `booking.changed`; only in replies, and absent if the booking has not changed.
+    /// The ``BookingChanged/change`` of the booking's latest change. Only replies have it, and only if the booking has
+    /// changed.
     public var change: Int?
-    /// The bookings that share its mails; only in the reply to a `query.booking` with `with_trip`.
+    /// The bookings of the trip that are mailed together with this booking. Only the reply to a `query.booking` with
+    /// `with_trip` has them.
     package var trip: [TripMember]?
-    /// Stands for ``Reason/flightCancelled``; see ``forServices``.
+    /// Encodes the reason `flight_cancelled` in a form that earlier releases can read: see ``forServices``.
     private var isFlightCancelled: Bool?
 
-    /// An outcome without its optional fields; set those that apply.
+    /// Creates an outcome whose optional properties are all nil. ``event`` and ``eventID`` are derived from the status
+    /// and the request id.
     public init(status: Status, requestID: String, bookingNumber: Int, occurredAt: Timestamp) {
         switch status {
         case .confirmed:
@@ -131,7 +144,8 @@ public struct BookingOutcome: Event {
         self.status = status
     }
 
-    /// `booking.cancelled` of this confirmed booking: every field of it, and an id and a time of its own.
+    /// Returns the event `booking.cancelled` for this confirmed booking. It keeps the booking's fields, and has its own
+    /// id and time.
     public func cancelled(at time: Timestamp) -> BookingOutcome {
         var outcome = self
         outcome.event = RoutingKey.bookingCancelled
@@ -142,8 +156,8 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// The event `booking.recorded` for a booking that was backfilled from another system. Customers and other teams
-    /// are not notified.
+    /// This outcome as the event `booking.recorded`, which is published instead for a backfilled booking, so that
+    /// customers and listeners are not notified.
     public var recorded: BookingOutcome {
         var outcome = self
         outcome.event = RoutingKey.bookingRecorded
@@ -151,7 +165,7 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// `booking.changed` of this confirmed booking.
+    /// Returns the booking's fields for the event `booking.changed` with this change number.
     func changed(at time: Timestamp, _ change: Int) -> BookingOutcome {
         var outcome = self
         outcome.event = RoutingKey.bookingChanged
@@ -163,8 +177,8 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// The outcome for our own services. Earlier versions can't read some reasons, so those are encoded in another way,
-    /// which ``init(from:)`` reverses.
+    /// The outcome as Caramelo's services send it to each other. Earlier releases cannot parse the reasons
+    /// `flight_cancelled` and `group`, so the first becomes a flag and the second is omitted. Decoding restores both.
     public var forServices: BookingOutcome {
         var outcome = self
         if reason == .flightCancelled { outcome.isFlightCancelled = true }
@@ -172,14 +186,15 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// Whether the booking number and the amounts are within their bounds.
+    /// Whether the booking number, the amounts and the loyalty points are within their limits.
     public var isInRange: Bool {
         bookingNumber > 0 && bookingNumber.isPosition
             && [baseFare, discount, tax, petTax, loyaltyPoints].allSatisfy { $0.map(Contract.amounts.contains) ?? true }
             && totalPrice.map { 0...3 * Contract.amounts.upperBound ~= $0 } ?? true
     }
 
-    /// Reads its members by ``JSONMembers``.
+    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
+    /// this initializer throw.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
@@ -188,7 +203,7 @@ public struct BookingOutcome: Event {
         bookingNumber = try members[.bookingNumber]
         requestID = try members[.requestID]
         status = try members[.status]
-        // The `reason` of a change has other values: see ``BookingChanged``.
+        // In `booking.changed`, the field `reason` belongs to `BookingChanged`, and has different values.
         rawReason = event == RoutingKey.bookingChanged ? nil : try members[.rawReason]
         problems = try members[.problems]
         passengerName = try members[.passengerName]
@@ -208,7 +223,7 @@ public struct BookingOutcome: Event {
         confirmedAt = try members[.confirmedAt]
         publisher = try members[.publisher]
         flightID = try members[.flightID]
-        // The departure of a change is ``BookingChanged/departsAt``.
+        // In `booking.changed`, the field `departs_at` belongs to `BookingChanged`.
         departsAt = event == RoutingKey.bookingChanged ? nil : try members[.departsAt]
         groupID = try members[.groupID]
         replaces = try members[.replaces]
@@ -224,7 +239,7 @@ public struct BookingOutcome: Event {
         destinationTimeZone = try members[.destinationTimeZone]
         trip = try members[.trip]
         change = event == RoutingKey.bookingChanged ? nil : try members[.change]
-        // See ``forServices``.
+        // Restore the reasons that `forServices` has removed.
         let isFlightCancelled: Bool? = try members[.isFlightCancelled]
         if isFlightCancelled == true { reason = .flightCancelled }
         if rawReason == nil, status == .rejected, groupID != nil { reason = .group }

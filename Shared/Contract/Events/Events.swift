@@ -1,18 +1,20 @@
-/// An event. It is published at least once, each time with the same id and the same bytes.
+/// A message that reports something that has happened. An event is published at least once, each time with the same id
+/// and the same bytes, so listeners must deduplicate by ``eventID``.
 public protocol Event: Codable, Sendable, Equatable {
-    /// Its name, which is the routing key and the message's `type`.
+    /// The event's name, such as `booking.confirmed`, which is also its routing key and its AMQP `type`.
     var event: String { get }
-    /// The `message_id`; see ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     var eventID: String { get }
-    /// When it happened, as stored at that time; never the time of publishing.
+    /// The time at which the event happened, not the time at which it was published.
     var occurredAt: Timestamp { get }
-    /// Whether its numbers are within their bounds, so that sums can't overflow.
+    /// Whether the event's numbers are within their limits, so that sums of them cannot overflow.
     var isInRange: Bool { get }
 }
 
 extension JSON {
-    /// Reads an event's body.
-    /// - Throws: as ``decode(_:from:limit:)``, and for numbers that are out of range.
+    /// Decodes the body of an event, and checks that its numbers are within their limits.
+    /// - Throws: ``Unreadable`` if the body is not a JSON object, or if a field is missing, has the wrong type or is
+    ///   out of range.
     public static func decode<T: Event>(_ type: T.Type, from body: [UInt8]) throws(Unreadable) -> T {
         let event = try decodeAny(type, from: body)
         guard event.isInRange else { throw Unreadable(.unexpectedFields, "a figure is out of range") }
@@ -20,45 +22,47 @@ extension JSON {
     }
 }
 
-/// The ids of events. They derive from the request's id, so consumers can deduplicate an event that is published twice.
-/// After a restore or a failover of the database they have one more part, so compare the ids that events carry.
+/// Builds the ids of events from the request id, so that an event that is published twice has the same id.
+///
+/// After a restore or a failover of the database, ids have an additional suffix. Compare the ids that events carry
+/// instead of building the expected id.
 public enum EventID {
     /// The kind of event. A request has at most one event of each kind.
     public enum Kind: String, Sendable, CaseIterable {
         case accepted, priced, confirmed, rejected, cancelled, candy, loyalty, customer, recorded
     }
 
-    /// The request's id, a dot and the kind: at most 74 ASCII characters.
+    /// Returns the id `REQUEST_ID.KIND`, which has at most 74 ASCII characters.
     public static func of(_ requestID: String, _ kind: Kind) -> String { requestID + ("." + kind.rawValue) }
 
-    /// The id of a change of a confirmed booking, of which there may be several.
+    /// Returns the id `REQUEST_ID.changed.NUMBER` of one of a booking's changes.
     public static func of(_ requestID: String, change: Int) -> String { "\(requestID).changed.\(change)" }
 }
 
-/// The event `candy.accounted`: the candies of a confirmed booking.
+/// The event `candy.accounted`, which reports the candies that a child receives with a confirmed booking.
 public struct CandyAccounted: Event {
-    /// `candy.accounted`.
+    /// The event's name, `candy.accounted`.
     public private(set) var event = RoutingKey.candyAccounted
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When the booking was confirmed, so that accounting it again makes the same bytes.
+    /// The time of the booking's confirmation. Using that time gives a repeated event the same bytes.
     public let occurredAt: Timestamp
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// In NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// How many candies.
+    /// The number of candies for the passenger.
     public let count: Int
-    /// What they cost, in minor units.
+    /// The cost of all these candies, in minor units.
     public let cost: Int
-    /// When the booking was confirmed: the statistics belong to that day.
+    /// The time of the booking's confirmation. Reports count the candies on that day.
     public let confirmedAt: Timestamp
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public package(set) var currency: String
 
-    /// The candies of a booking that was confirmed at `confirmedAt`.
+    /// Creates the event in the default currency. Its id derives from the request id, and `cost` is in minor units.
     public init(
         requestID: String, bookingNumber: Int, destination: String, count: Int, cost: Int, confirmedAt: Timestamp
     ) {
@@ -73,12 +77,13 @@ public struct CandyAccounted: Event {
         currency = Contract.currency
     }
 
-    /// Whether the statistics are possible.
+    /// Whether the booking number is positive, and the count and the cost are within ``Contract/amounts``.
     public var isInRange: Bool {
         bookingNumber > 0 && Contract.amounts.contains(count) && Contract.amounts.contains(cost)
     }
 
-    /// Reads its members by ``JSONMembers``.
+    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
+    /// this initializer throw.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
@@ -107,24 +112,24 @@ public struct CandyAccounted: Event {
     }
 }
 
-/// The event `loyalty.awarded`: the points of a confirmed booking.
+/// The event `loyalty.awarded`, which reports the loyalty points that a confirmed booking has earned.
 public struct LoyaltyAwarded: Event {
-    /// `loyalty.awarded`.
+    /// The event's name, `loyalty.awarded`.
     public private(set) var event = RoutingKey.loyaltyAwarded
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When the booking was confirmed.
+    /// The time of the booking's confirmation.
     public let occurredAt: Timestamp
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// The address that gets them, trimmed.
+    /// The e-mail address that receives the points, trimmed and in its original letter case.
     public let email: String
-    /// How many, those of a first booking included.
+    /// The number of points, including the bonus for a first booking.
     public let points: Int
 
-    /// The points of a booking.
+    /// Creates the event. Its id derives from the request id.
     public init(requestID: String, bookingNumber: Int, occurredAt: Timestamp, email: String, points: Int) {
         eventID = EventID.of(requestID, .loyalty)
         self.occurredAt = occurredAt
@@ -134,7 +139,7 @@ public struct LoyaltyAwarded: Event {
         self.points = points
     }
 
-    /// Whether the points are possible.
+    /// Whether the points are within ``Contract/amounts``.
     public var isInRange: Bool { Contract.amounts.contains(points) }
 
     private enum CodingKeys: String, CodingKey {
@@ -148,26 +153,26 @@ public struct LoyaltyAwarded: Event {
     }
 }
 
-/// The event `customer.registered`: an e-mail address has its first confirmed booking.
+/// The event `customer.registered`, which reports the first confirmed booking of an e-mail address.
 public struct CustomerRegistered: Event {
-    /// `customer.registered`.
+    /// The event's name, `customer.registered`.
     public private(set) var event = RoutingKey.customerRegistered
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When the booking was confirmed.
+    /// The time at which the first booking was confirmed.
     public let occurredAt: Timestamp
-    /// The address, trimmed.
+    /// The new customer's e-mail address, trimmed and in its original letter case.
     public let email: String
-    /// The passenger of that first booking.
+    /// The name of the first booking's passenger, who need not be the customer.
     public let passengerName: String
-    /// The request.
+    /// The request id of the first booking.
     public let requestID: String
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The `language` of that booking.
+    /// The language of the first booking's mails, `es` or `en`; nil if the booking has none.
     public var language: String?
 
-    /// The registration with a first booking.
+    /// Creates the event without a language. Its id derives from the request id.
     public init(
         requestID: String, bookingNumber: Int, occurredAt: Timestamp, email: String, passengerName: String
     ) {
@@ -179,7 +184,7 @@ public struct CustomerRegistered: Event {
         self.bookingNumber = bookingNumber
     }
 
-    /// It has no numbers.
+    /// Always true, because the event has no amounts.
     public var isInRange: Bool { true }
 
     private enum CodingKeys: String, CodingKey {

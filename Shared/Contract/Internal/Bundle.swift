@@ -1,22 +1,22 @@
-/// Several events in one message, for our own services.
+/// Packs several events into one message between Caramelo's services.
 ///
-/// A quorum queue writes, replicates and delivers each message separately, which is most of the work for a booking. So
-/// the events of a batch go to the next service together.
+/// A quorum queue writes, replicates and delivers each message separately, which is most of the work for a booking. The
+/// events of a batch therefore travel to the next service together.
 public enum Bundle {
-    /// An event, with the properties that its message has.
+    /// One event of a bundle, with the AMQP properties that it would have as a separate message.
     public struct Part: Sendable, Equatable {
-        /// The event's id.
+        /// The event's id, which would be its `message_id`.
         public let messageID: String?
-        /// That of the request.
+        /// The `correlation_id` of the message that caused the event.
         public let correlationID: String?
-        /// Its W3C trace context.
+        /// The W3C `traceparent` header of the event.
         public let traceparent: String?
-        /// Its W3C trace state.
+        /// The W3C `tracestate` header of the event.
         public let tracestate: String?
-        /// The event: a JSON object.
+        /// The event as a JSON object in UTF-8.
         public let body: [UInt8]
 
-        /// Creates an entry from an event and the properties of its message.
+        /// Creates a part from an event's body and the properties of its message.
         public init(
             messageID: String?, correlationID: String?, traceparent: String?, tracestate: String?, body: [UInt8]
         ) {
@@ -28,8 +28,8 @@ public enum Bundle {
         }
     }
 
-    /// The maximum number of events in a bundle. More would save almost nothing, and an event that crashes its consumer
-    /// or is redelivered affects its whole bundle.
+    /// The maximum number of events in a bundle. Larger bundles would save almost nothing, and an event that crashes
+    /// its consumer or is redelivered affects its whole bundle.
     public static let mostParts = 32
 
     private enum Name {
@@ -84,7 +84,7 @@ public enum Bundle {
         buffer.append(json: part.body)
     }
 
-    /// The events in a message's body; `nil` if it is not a bundle.
+    /// Returns the events in a message body; nil if the body is not a bundle.
     public static func parts(of body: [UInt8]) -> [Part]? {
         var scanner = JSONScanner(body)
         guard let events = try? scanner.objects(in: Name.parts) else { return nil }
@@ -103,9 +103,9 @@ public enum Bundle {
 }
 
 extension RoutingKey {
-    /// The routing key of a ``Bundle`` of such events, or of a single one: `bundled.` and the event's name.
+    /// Returns `bundled.EVENT`, the routing key with which the services receive an event, in a ``Bundle`` or alone.
     public static func bundled(_ event: String) -> String { bundledStart + event }
-    /// The name of the event that came by this key, in a bundle or alone.
+    /// Returns the event name in a routing key, by removing the prefix `bundled.` if the key has it.
     public static func event(_ key: String) -> String {
         key.hasPrefix(bundledStart) ? String(key.dropFirst(bundledStart.count)) : key
     }

@@ -1,34 +1,34 @@
-/// Counts and sums of the settled bookings in one chunk of booking numbers. They are used to reconcile stats with
-/// booking-intake.
+/// Counts and checksums of the bookings that have an outcome, in one range of booking numbers. Reconciliation compares
+/// them between stats and booking-intake.
 ///
-/// Prices and times are summed as remainders. That keeps a chunk's sums exact in Lua, whose numbers are doubles, and
-/// still detects different bookings with the same numbers.
+/// Prices and times are summed modulo ``divisor``. That keeps the sums exact in Lua, whose numbers are doubles, and
+/// still detects different bookings with the same booking numbers.
 public struct SettledChunk: Codable, Sendable, Equatable {
-    /// How many booking numbers a chunk has. Chunk n begins at n times this.
+    /// The number of booking numbers in a chunk. Chunk `n` begins at the booking number `n * size`.
     public static let size = 32_768
-    /// Prices and times are divided by this.
+    /// The modulus that is applied to each price and time before they are summed.
     public static let divisor = 4_294_967_296
 
-    /// From 0.
+    /// The index of the chunk, from 0.
     public let chunk: Int
-    /// Bookings that were confirmed, cancelled ones included.
+    /// The number of confirmed bookings, including those that were cancelled later.
     public let confirmed: Int
-    /// Rejected requests.
+    /// The number of rejected requests.
     public let rejected: Int
-    /// Cancelled bookings.
+    /// The number of cancelled bookings.
     public let cancelled: Int
     /// The sum of the total prices, each modulo ``divisor``.
     public let prices: Int
     /// The sum of the times of outcomes and cancellations in milliseconds since 1970, each modulo ``divisor``.
     public let times: Int
-    /// The latest of these times; nil where nothing is settled or it isn't known.
+    /// The time of the latest outcome or cancellation; nil if there is none, or if it is unknown.
     public let changedAt: Timestamp?
-    /// The passengers of confirmed bookings by age, from 0 up.
+    /// The number of confirmed, uncancelled bookings for each passenger age. The index is the age.
     public let ages: [Int]
-    /// When the first of those bookings was confirmed; nil where there is none.
+    /// The earliest confirmation among the bookings in ``ages``; nil if there is none.
     public let confirmedFrom: Timestamp?
 
-    /// A chunk's counts and sums.
+    /// Creates a chunk from its counts and checksums. The values are not validated.
     public init(
         chunk: Int, confirmed: Int, rejected: Int, cancelled: Int, prices: Int, times: Int, changedAt: Timestamp? = nil,
         ages: [Int] = [], confirmedFrom: Timestamp? = nil
@@ -44,10 +44,10 @@ public struct SettledChunk: Codable, Sendable, Equatable {
         self.confirmedFrom = confirmedFrom
     }
 
-    /// Passengers younger than `age`.
+    /// Returns the number of passengers in ``ages`` who are younger than `age`.
     public func passengers(youngerThan age: Int) -> Int { ages.prefix(age).reduce(0, +) }
 
-    /// Whether both have the same counts and sums.
+    /// Returns whether both chunks have the same index, counts and checksums. Ages and timestamps are not compared.
     public func agrees(with other: SettledChunk) -> Bool {
         chunk == other.chunk && confirmed == other.confirmed && rejected == other.rejected
             && cancelled == other.cancelled && prices == other.prices && times == other.times
@@ -66,29 +66,30 @@ public struct SettledChunk: Codable, Sendable, Equatable {
     }
 }
 
-/// `figures.settled`: how much is settled in PostgreSQL, sent every few seconds for reconciliation. Stats gets it from
-/// booking-intake, and again through candy-accounting as `figures.checkpoint`.
+/// The message `figures.settled`, with which booking-intake reports its stored outcomes every few seconds for
+/// reconciliation. stats receives it directly, and again from candy-accounting as `figures.checkpoint`.
 public struct FiguresCheckpoint: Codable, Sendable, Equatable {
-    /// Grows by one with each checkpoint.
+    /// The sequence number, which increases by one with each checkpoint.
     public let checkpoint: Int
-    /// By the database's clock, before anything was counted.
+    /// The database's time before the bookings were counted.
     public let madeAt: Timestamp
-    /// The highest booking number there is, 0 for none.
+    /// The highest booking number, or 0 if there are no bookings.
     public let lastBooking: Int
-    /// The backlog of stats or of candy-accounting at that time, whichever is greater.
+    /// The number of events that waited for stats or for candy-accounting, whichever is greater.
     public let eventsWaiting: Int
-    /// The newest chunk, and another one in turn.
+    /// The newest chunk, and one older chunk that is chosen round-robin.
     public let chunks: [SettledChunk]
-    /// Passengers younger than this get candies; added by candy-accounting.
+    /// The age below which passengers get candies; nil until candy-accounting has forwarded the checkpoint.
     public var candyMaxAge: Int?
-    /// The latest gaps in the booking numbers. Whatever was counted in one is lost in PostgreSQL.
+    /// The latest ranges of skipped booking numbers. If the statistics include a booking in such a range, PostgreSQL
+    /// has lost that booking.
     package var gaps: [NumberGap]?
-    /// When booking-intake last found that PostgreSQL had gone back in time.
+    /// The time at which booking-intake last detected that PostgreSQL had reverted to an earlier state.
     package var wentBackAt: Timestamp?
-    /// The database's currency; absent if a release up to 0.5 has made or forwarded the checkpoint.
+    /// The database's currency; nil if a release up to 0.5 has created or forwarded the checkpoint.
     package var currency: String?
 
-    /// A checkpoint.
+    /// Creates a checkpoint without an age limit for candies.
     public init(
         checkpoint: Int, madeAt: Timestamp, lastBooking: Int, eventsWaiting: Int, chunks: [SettledChunk]
     ) {
@@ -112,31 +113,31 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
     }
 }
 
-/// The query `query.settled`, which `stats verify` asks.
+/// The query `query.settled`, with which `stats verify` fetches one ``SettledChunk`` from booking-intake.
 public struct SettledQuery: TableMessage, Decodable {
-    /// From 0.
+    /// The index of the chunk, from 0.
     public var chunk = 0
 
-    /// A message without fields.
+    /// Creates a query for the first chunk.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the chunk with this index.
     public init(chunk: Int) { self.chunk = chunk }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("chunk", required: \Self.chunk, Rules.chunk)]
 }
 
 /// The reply to `query.settled`.
 public struct SettledAnswer: Codable, Sendable, Equatable {
-    /// The highest booking number there is, 0 for none.
+    /// The highest booking number, or 0 if there are no bookings.
     public let lastBooking: Int
-    /// The chunk asked for.
+    /// The current counts and checksums of the requested chunk.
     public let settled: SettledChunk
-    /// The next chunk that has bookings. Nil if there is none, and from releases up to 0.3.
+    /// The index of the next chunk that has bookings; nil if there is none, and in the replies of releases up to 0.3.
     package var nextChunk: Int?
 
-    /// A chunk as it is now.
+    /// Creates a reply that does not name the next chunk.
     public init(lastBooking: Int, settled: SettledChunk) {
         self.lastBooking = lastBooking
         self.settled = settled

@@ -1,8 +1,8 @@
-/// From booking-intake to notifier: `booking.resend` has asked for a mail.
+/// The message `mail.requested`, with which booking-intake passes a `booking.resend` on to notifier.
 package struct MailRequest: Codable, Sendable, Equatable, RangeChecked {
-    /// Tells this mail from the booking's others. It is the same if the command is redelivered.
+    /// Distinguishes this mail from the booking's other mails. A redelivered command produces the same id.
     package let id: String
-    /// The booking as `query.booking` has it.
+    /// The booking as `query.booking` returns it.
     package let booking: BookingOutcome
 
     package init(id: String, booking: BookingOutcome) {
@@ -23,9 +23,10 @@ extension BookingChanged.Reason {
     package var isCausedByAirline: Bool { self != .requested }
 }
 
-/// From notifier to booking-intake: what has become of mails, for the history of their bookings.
+/// The message `mail.reported`, with which notifier reports delivery results to booking-intake for the bookings'
+/// history.
 package struct MailReports: Codable, Sendable, Equatable, RangeChecked {
-    /// The most reports in a message.
+    /// The maximum number of reports in a message.
     package static let maxCount = 64
 
     package let mails: [MailReport]
@@ -35,16 +36,16 @@ package struct MailReports: Codable, Sendable, Equatable, RangeChecked {
     var isInRange: Bool { mails.count <= Self.maxCount && mails.allSatisfy(\.isInRange) }
 }
 
-/// One mail that was sent, or not. It has no personal data.
+/// The delivery result of one mail. It contains no personal data.
 package struct MailReport: Codable, Sendable, Equatable {
     package let bookingNumber: Int
     package let requestID: String
-    /// The id of its event or request. A second report with the same id and reason is a duplicate.
+    /// The id of the event or request that caused the mail. A second report with the same id and reason is a duplicate.
     package let id: String
-    /// What it was about: `confirmed`, `rejected`, `changed`, `cancelled` or `resent`.
+    /// The kind of mail: `confirmed`, `rejected`, `changed`, `cancelled` or `resent`.
     package let mail: String
     package let at: Timestamp
-    /// Why it was not sent, as one `snake_case` word; absent if the mail server has accepted it.
+    /// The reason why the mail was not sent, as a code; nil if the mail server has accepted the mail.
     package let reason: String?
 
     package init(bookingNumber: Int, requestID: String, id: String, mail: String, at: Timestamp, reason: String?) {

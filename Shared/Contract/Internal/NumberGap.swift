@@ -1,4 +1,5 @@
-/// Booking numbers that were skipped when an epoch began. No stored booking has one of them, but lost ones may.
+/// A range of booking numbers that was skipped when an epoch began. No stored booking has such a number, but a booking
+/// that the database has lost may have one.
 package struct NumberGap: Codable, Sendable, Equatable {
     package let first: Int
     package let last: Int

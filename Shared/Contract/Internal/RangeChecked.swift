@@ -1,5 +1,5 @@
-/// A message of our own programs that has no table of fields. Its numbers are checked when it is read, so that no sum
-/// overflows.
+/// An internal message that is decoded with `Codable` instead of a table of fields. Its numbers are checked against
+/// their limits when it is decoded, so that sums of them cannot overflow.
 protocol RangeChecked: Decodable {
     var isInRange: Bool { get }
 }
@@ -13,7 +13,7 @@ extension RangeChecked {
 }
 
 extension Int {
-    /// Whether it can be a count, a booking number, or a position in a list.
+    /// Whether the number is valid as a count, a booking number or a position in a list.
     var isPosition: Bool { (0...Contract.maxPosition).contains(self) }
 }
 

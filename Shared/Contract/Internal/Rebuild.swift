@@ -1,27 +1,31 @@
-/// `figures.replay`, from stats to booking-intake: republish the settled bookings of some parts, to rebuild the
-/// statistics. The last part comes first.
+/// The message `figures.replay`, with which stats asks booking-intake to republish outcomes for a rebuild of the
+/// statistics.
+///
+/// The booking numbers are divided into parts of ``partSize`` numbers. The requested parts are published in descending
+/// order.
 public struct RebuildRequest: Codable, Sendable, Equatable {
-    /// How many booking numbers a part has. Part n begins at n times this. A part always fits into one message, however
-    /// long its texts are.
+    /// The number of booking numbers in a part. Part `n` begins at the booking number `n * partSize`. A part always
+    /// fits into one message, however long its texts are.
     public static let partSize = 32
-    /// The parts of a ``SettledChunk``.
+    /// The number of parts in a ``SettledChunk``.
     public static let partsOfChunk = SettledChunk.size / partSize
 
-    /// The generation of the statistics being rebuilt. Every part carries it back.
+    /// The generation of the statistics that is being rebuilt. Each republished part repeats it.
     public let generation: Int
-    /// The first part, from 0.
+    /// The index of the first part, from 0.
     public let first: Int
-    /// The last part, not before the first.
+    /// The index of the last part, which is included and must not be less than ``first``.
     public let last: Int
 
-    /// A range of parts for a generation.
+    /// Creates a request for the parts `first...last`. The range is not validated here.
     public init(generation: Int, first: Int, last: Int) {
         self.generation = generation
         self.first = first
         self.last = last
     }
 
-    /// Reads a body; throws also for a range that is impossible.
+    /// Decodes a message body.
+    /// - Throws: ``Unreadable`` if the body cannot be decoded, or if the range of parts is invalid.
     public static func read(_ body: [UInt8]) throws(Unreadable) -> RebuildRequest {
         let request = try JSON.decode(RebuildRequest.self, from: body)
         guard request.first >= 0, request.last >= request.first, request.last.isPosition else {
@@ -31,46 +35,50 @@ public struct RebuildRequest: Codable, Sendable, Equatable {
     }
 }
 
-/// `booking.replayed`, from booking-intake to stats and candy-accounting: the settled bookings of a part.
+/// The message `booking.replayed`, from booking-intake to stats and candy-accounting. It has the outcomes of one part
+/// of a ``RebuildRequest``.
 public struct RebuildBookings: Codable, Sendable, Equatable {
-    /// As in the ``RebuildRequest``.
+    /// The ``RebuildRequest/generation`` of the request.
     public let generation: Int
-    /// The part's number, from 0.
+    /// The index of the part, from 0.
     public let part: Int
     /// The latest outcome of each booking, without names, addresses and problems.
     public let outcomes: [BookingOutcome]
-    /// How many parts before this one have no bookings, and get no message of their own; nil for none.
+    /// The number of directly preceding parts that have no bookings, and for which no message is sent; nil for none.
     package var skipped: Int?
 
-    /// The outcomes of a part.
+    /// Creates the message for one part, without skipped parts.
     public init(generation: Int, part: Int, outcomes: [BookingOutcome]) {
         self.generation = generation
         self.part = part
         self.outcomes = outcomes
     }
 
-    /// Reads a body; also throws for numbers that are out of range.
+    /// Decodes a message body.
+    /// - Throws: ``Unreadable`` if the body cannot be decoded, or if a number is out of range.
     public static func read(_ body: [UInt8]) throws(Unreadable) -> RebuildBookings { try decodeInRange(body) }
 }
 
-/// `candy.replayed`, from candy-accounting to stats: the candies of a part, an empty list where nobody gets any.
+/// The message `candy.replayed`, from candy-accounting to stats. It has the candies of one part of a
+/// ``RebuildRequest``.
 public struct RebuildCandies: Codable, Sendable, Equatable {
-    /// As in the ``RebuildRequest``.
+    /// The ``RebuildRequest/generation`` of the request.
     public let generation: Int
-    /// The part's number, from 0.
+    /// The index of the part, from 0.
     public let part: Int
-    /// The candies of its confirmed bookings.
+    /// The candies of the part's confirmed bookings; empty if no passenger gets candies.
     public let candies: [CandyAccounted]
-    /// As in the ``RebuildBookings``.
+    /// The number of skipped parts, copied from the ``RebuildBookings``.
     package var skipped: Int?
 
-    /// The candies of a part.
+    /// Creates the message for one part, without skipped parts.
     public init(generation: Int, part: Int, candies: [CandyAccounted]) {
         self.generation = generation
         self.part = part
         self.candies = candies
     }
 
-    /// Reads a body; also throws for numbers that are out of range.
+    /// Decodes a message body.
+    /// - Throws: ``Unreadable`` if the body cannot be decoded, or if a number is out of range.
     public static func read(_ body: [UInt8]) throws(Unreadable) -> RebuildCandies { try decodeInRange(body) }
 }

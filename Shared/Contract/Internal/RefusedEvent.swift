@@ -1,4 +1,5 @@
-/// From any service to booking-intake: an event that a listener's queue has refused, to be published again later.
+/// The message `event.refused`, with which any service hands booking-intake an event that a listener's queue has
+/// refused. booking-intake publishes the event again later.
 package struct RefusedEvent: Codable, Sendable, Equatable, RangeChecked {
     /// The exchange to which listeners bind for the event.
     package let exchange: String
@@ -22,7 +23,8 @@ package struct RefusedEvent: Codable, Sendable, Equatable, RangeChecked {
             && [properties, body].allSatisfy { Text.fits($0, 1...Contract.maximumBodySize) }
     }
 
-    /// booking-intake must not publish a command on the sender's behalf.
+    /// Whether the exchange and the key are those of an event. Without this check, a sender could make booking-intake
+    /// publish a command on its behalf.
     private var isForListeners: Bool {
         if exchange == Exchange.bookingOutcomes { return routingKey.split(separator: ".").count == 2 }
         return [Exchange.bookings, Exchange.bookingNotifications, Exchange.customerEvents].contains(exchange)

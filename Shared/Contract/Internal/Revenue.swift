@@ -7,7 +7,7 @@ package struct RevenueQuery: TableMessage {
 
     package init() {}
 
-    /// The part of the ledger that is summed.
+    /// The query for the ledger entries that are summed.
     package var ledger: SalesQuery {
         var query = SalesQuery(days: Day.range(from, to))
         query.publisher = publisher
@@ -31,8 +31,9 @@ package struct RouteRevenue: Codable, Sendable, Equatable {
     package let refunds: Int
     package let sold: Int
     package let refunded: Int
-    /// The parts of `refunds` and `refunded` that belong to exchanges. Release 0.6 omits them.
+    /// The share of `refunds` that belongs to exchanges; nil in the replies of release 0.6.
     package var exchanges: Int?
+    /// The share of `refunded` that belongs to exchanges; nil in the replies of release 0.6.
     package var exchanged: Int?
 
     package init(origin: String?, destination: String, sales: Int, refunds: Int, sold: Int, refunded: Int) {
@@ -47,9 +48,9 @@ package struct RouteRevenue: Codable, Sendable, Equatable {
 
 /// The reply to `query.revenue`.
 package struct RevenueList: Codable, Sendable, Equatable {
-    /// By `sold − refunded`, highest first; as many as fit into a message.
+    /// The routes in descending order of `sold − refunded`, as many as fit into a message.
     package let routes: [RouteRevenue]
-    /// How many routes did not fit.
+    /// The number of routes that did not fit.
     package let omitted: Int
 
     package init(routes: [RouteRevenue], omitted: Int) {
@@ -59,8 +60,8 @@ package struct RevenueList: Codable, Sendable, Equatable {
 }
 
 extension Report {
-    /// The ledger's total: the sales minus the refunds of the period. Unlike ``totalCollected``, later cancellations do
-    /// not change it. Both are equal in a report without dates.
+    /// The total of the ledger: the sales minus the refunds of the period. Later cancellations change
+    /// ``totalCollected``, but not this value. In a report without dates, both values are equal.
     package var revenue: Int {
         guard let sold, let refunded else { return totalCollected }
         return sold.amount - refunded.amount

@@ -1,6 +1,7 @@
-/// A booking of a trip that has the same e-mail address as the queried booking, and what a mail has to say about it.
+/// A booking that belongs to the same trip and e-mail address as a queried booking. notifier uses these members to
+/// report the changes of several bookings in one mail.
 package struct TripMember: Codable, Sendable, Equatable {
-    /// The progress of the mail about a booking's ``News``.
+    /// The delivery state of the mail about the member's ``News``.
     package enum State: String, Codable, Sendable {
         /// The booking is not priced yet.
         case pending
@@ -8,19 +9,19 @@ package struct TripMember: Codable, Sendable, Equatable {
         case unmailed
         /// The mail was refused or dropped.
         case failed
-        /// The mail was sent, or the booking has no news.
+        /// The mail was sent, or there is nothing to report about the booking.
         case mailed
     }
 
-    /// What one transaction did to a booking, unless a later cancellation has made that obsolete.
+    /// The effect of one transaction on a booking. It is omitted if a later cancellation has made it obsolete.
     package struct News: Codable, Sendable, Equatable {
         /// The id of the event. The mail is reported under this id.
         package let eventID: String
-        /// The ids of the transaction's earlier changes of the same booking, which this news includes.
+        /// The ids of the same transaction's earlier changes to the booking, which are merged into this value.
         package var includedEventIDs: [String]?
         /// The reason of a change; nil for a confirmation, rejection or cancellation.
         package var reason: BookingChanged.Reason?
-        /// The values that a change has replaced. A name is shortened, and an address is empty.
+        /// The values that a change has replaced. A previous name is shortened, and a previous address is empty.
         package var before: BookingChanged.Before?
         /// The flight and the departure that a change has set.
         package var after: BookingChanged.Before?
@@ -38,7 +39,7 @@ package struct TripMember: Codable, Sendable, Equatable {
 
     package let requestID: String
     package var state: State
-    /// ``BookingOutcome/version``; nil while the booking is pending, and in the replies of release 0.5.
+    /// The booking's ``BookingOutcome/version``; nil while the booking is pending, and in the replies of release 0.5.
     package var version: String?
     /// Nil if the transaction has not affected the booking.
     package var news: News?
@@ -58,6 +59,7 @@ package struct TripMember: Codable, Sendable, Equatable {
 }
 
 extension BookingOutcome {
-    /// Differs after each event of the booking. Only the replies to `query.booking` have the values for it.
+    /// A text that changes with each event of the booking. It is reliable only in the replies to `query.booking`,
+    /// because events lack the change number.
     package var version: String { "\(status.rawValue).\(change ?? 0)" }
 }

@@ -1,37 +1,37 @@
-/// Strict JSON (RFC 8259). The only input that it accepts is a JSON object in UTF-8.
+/// Caramelo's strict JSON coder (RFC 8259). The only input that it accepts is a JSON object in UTF-8.
 ///
-/// It replaces Foundation's coder for three reasons. `JSONDecoder` guesses UTF-16 and UTF-32, accepts trailing commas,
-/// and refuses deep nesting even in fields that nobody reads. Validation must tell `9` from `true`, and name every
-/// wrong field in one pass. And JSON is most of the work for a message, which this coder does in a third of the time.
+/// It replaces Foundation's coder for three reasons. First, `JSONDecoder` guesses UTF-16 and UTF-32, accepts trailing
+/// commas, and refuses deep nesting even in fields that nobody reads. Second, validation must distinguish `9` from
+/// `true`, and report every invalid field in one pass. Third, JSON is most of the work for a message, and this coder
+/// needs a third of the time.
 public enum JSON {
-    /// Encodes `value`. The same value gives the same bytes in every process.
+    /// Encodes a value as UTF-8. The same value produces the same bytes in every process.
     ///
-    /// Members come in the order in which their type encodes them; a dictionary's are sorted by key. There is no white
-    /// space, and only what JSON requires is escaped. A value whose encoding throws is a programming error.
+    /// Members appear in the order in which their type encodes them, and a dictionary is sorted by key. The output has
+    /// no white space, and escapes only what JSON requires. The method traps if the value's `encode(to:)` throws.
     public static func encode<T: Encodable>(_ value: T) -> [UInt8] {
         let writer = JSONWriter()
         do {
             try writer.write(value)
         } catch {
-            // Only a bug in one of our types leads here, never a sender's input.
+            // Only a bug in a message type can cause this failure, never a sender's input.
             preconditionFailure("\(T.self) does not encode: \(error)")
         }
         return writer.buffer.json
     }
 
-    /// Decodes a whole body that ``encode(_:)`` wrote, such as an event or a reply.
-    ///
-    /// Unknown fields are ignored. If a name occurs twice, the last one counts.
-    /// - Parameter limit: the maximum size in bytes.
-    /// - Throws: as ``object(_:limit:)``, and ``Unreadable/Reason/unexpectedFields`` if a field is missing or has
-    ///   another type.
+    /// Decodes a message body, such as a reply. Unknown fields are ignored, and if a name occurs twice, the last member
+    /// wins. `limit` is the maximum size of the body in bytes.
+    /// - Throws: ``Unreadable`` if the body is too large or is not a JSON object, or if a field is missing or has the
+    ///   wrong type.
     public static func decode<T: Decodable>(
         _ type: T.Type, from body: [UInt8], limit: Int = Contract.maximumBodySize
     ) throws(Unreadable) -> T {
         try decodeAny(type, from: body, limit: limit)
     }
 
-    /// ``decode(_:from:limit:)`` under a name without overloads.
+    /// The implementation of `decode`. It has a separate name so that the overload for events can call it without
+    /// recursion.
     static func decodeAny<T: Decodable>(
         _ type: T.Type, from body: [UInt8], limit: Int = Contract.maximumBodySize
     ) throws(Unreadable) -> T {
@@ -43,11 +43,9 @@ public enum JSON {
         }
     }
 
-    /// Parses a body that is one JSON object in UTF-8. White space around it and a byte order mark are ignored.
-    /// - Parameters:
-    ///   - body: the text.
-    ///   - limit: the maximum size in bytes.
-    /// - Throws: for any other body. The error names the ``Packaging`` if it is a known one.
+    /// Parses a body that is one JSON object in UTF-8. Surrounding white space and a byte order mark are ignored.
+    /// `limit` is the maximum size of the body in bytes.
+    /// - Throws: ``Unreadable`` for any other body. The error names the ``Packaging`` if one is detected.
     public static func object(
         _ body: [UInt8], limit: Int = Contract.maximumBodySize
     ) throws(Unreadable) -> Object {
@@ -61,7 +59,7 @@ public enum JSON {
         }
     }
 
-    /// Parses a body of any size. Errors don't name any packaging.
+    /// Parses a body of any size. Unlike `object`, it does not name any packaging in its errors.
     static func parse(_ body: [UInt8]) throws(Unreadable) -> Object {
         // Bytes above 127 occur only in strings, so a pure ASCII body needs no UTF-8 check.
         guard body.reduce(0, |) < 0x80 || (try? UTF8Span(validating: body.span)) != nil else {
@@ -75,7 +73,7 @@ public enum JSON {
         }
     }
 
-    /// The length of the byte order mark that some programs put before a text; 0 where there is none.
+    /// Returns the length of the UTF-8 byte order mark at the start of `body`: 3, or 0 if there is none.
     public static func lengthOfMark(_ body: [UInt8]) -> Int {
         body.count >= 3 && body[0] == 0xEF && body[1] == 0xBB && body[2] == 0xBF ? 3 : 0
     }

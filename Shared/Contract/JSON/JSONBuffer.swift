@@ -1,12 +1,12 @@
-/// JSON text that grows at its end; it remembers which objects and arrays are open.
+/// An append-only buffer for JSON text, which tracks the open objects and arrays so that it can close them.
 struct JSONBuffer: ~Copyable {
     private var bytes = ByteBuffer(capacity: 1_000)
-    /// The closing bytes that are still due, the innermost last.
+    /// The closing bracket of each open object and array, the innermost last.
     private var pendingClosers: [UInt8] = []
 
-    /// The text so far.
+    /// The text that has been written so far.
     var json: [UInt8] { bytes.array }
-    /// Its size in bytes.
+    /// The size of the text in bytes.
     var count: Int { bytes.count }
 
     /// The number of open objects and arrays.
@@ -27,11 +27,11 @@ struct JSONBuffer: ~Copyable {
         while pendingClosers.count > depth, let closing = pendingClosers.popLast() { bytes.append(closing) }
     }
 
-    /// Prepares the next element or member of the array or object that is `depth` levels deep: closes deeper ones, adds
-    /// a comma.
+    /// Prepares the next element or member of the container at `depth`: closes all deeper containers, and writes a
+    /// comma if necessary.
     mutating func next(at depth: Int) {
         close(to: depth)
-        // No value ends in an opening bracket, so after one this is the first element and needs no comma.
+        // No value ends with an opening bracket, so such a byte means that the container is still empty.
         guard let last = bytes.last, last != UInt8(ascii: "{"), last != UInt8(ascii: "[") else { return }
         bytes.append(UInt8(ascii: ","))
     }
@@ -43,7 +43,7 @@ struct JSONBuffer: ~Copyable {
         bytes.append(UInt8(ascii: ":"))
     }
 
-    /// A value that is JSON already.
+    /// Appends a value that is already encoded as JSON.
     mutating func append(json: [UInt8]) { json.withUnsafeBufferPointer { bytes.append($0) } }
 
     mutating func appendNull() { bytes.append("null") }
@@ -57,7 +57,7 @@ struct JSONBuffer: ~Copyable {
 
     mutating func append<T: FixedWidthInteger>(_ value: T) { bytes.append(String(value)) }
 
-    /// JSON knows no infinity and no NaN.
+    /// Appends a number, or `null` for infinity and NaN, which JSON cannot represent.
     mutating func append(_ value: Double) { bytes.append(value.isFinite ? "\(value)" : "null") }
 
     mutating func append(_ value: Timestamp) {

@@ -1,6 +1,6 @@
-/// The decoder behind ``JSON/decode(_:from:limit:)``. It reads members in place.
+/// The `Decoder` that `JSON.decode` uses. It reads each member directly from the message's bytes.
 struct JSONDecoding: Decoder {
-    /// The first wrong field.
+    /// A field that is missing or has the wrong type. Decoding stops at the first such field.
     struct Mismatch: Error, CustomStringConvertible {
         let field: String
         let expected: String
@@ -8,7 +8,7 @@ struct JSONDecoding: Decoder {
     }
 
     private let source: Source
-    /// The member that the value belongs to, for errors; empty for the whole body.
+    /// The name of the member that contains the value, for error messages; empty for the whole body.
     private let field: String
 
     private enum Source {
@@ -29,7 +29,7 @@ struct JSONDecoding: Decoder {
         self.field = field
     }
 
-    /// Nil for the whole body, which is always an object.
+    /// The value to decode; nil for the whole body, which is always an object.
     var value: JSON.Value? {
         switch source {
         case .body: nil
@@ -44,7 +44,7 @@ struct JSONDecoding: Decoder {
         }
     }
 
-    /// The object that is read.
+    /// Returns the value as an object, or throws if it has another type.
     func members() throws(Mismatch) -> JSON.Object {
         guard let object else { throw mismatch("an object") }
         return object
@@ -85,7 +85,7 @@ struct JSONDecoding: Decoder {
 }
 
 extension JSONDecoding {
-    /// A class, because the standard library copies a struct for each member it reads.
+    /// The keyed container. It is a class, because the standard library would copy a struct for each member.
     final class Keyed<Key: CodingKey>: KeyedDecodingContainerProtocol {
         private let object: JSON.Object
         var codingPath: [any CodingKey] { [] }
@@ -93,14 +93,14 @@ extension JSONDecoding {
 
         init(object: JSON.Object) { self.object = object }
 
-        /// The member, which must be there.
+        /// Returns the decoder of a required member.
         private func member(_ key: Key) throws -> JSONDecoding {
             let name = key.stringValue
             guard let value = object[name] else { throw Mismatch(field: name, expected: "a value, there is none") }
             return JSONDecoding(value: value, field: name)
         }
 
-        /// The member if it is there; a null counts as absent.
+        /// Returns the decoder of an optional member; nil if the member is absent or null.
         private func present(_ key: Key) -> JSONDecoding? {
             let name = key.stringValue
             guard let value = object[name], !value.isNull else { return nil }
@@ -173,7 +173,7 @@ extension JSONDecoding {
         mutating func superDecoder() throws -> any Decoder { try next() }
     }
 
-    /// Reads numbers, strings and booleans that are no members of an object.
+    /// The single-value container, which decodes the scalars that the keyed container has no direct method for.
     struct Single: SingleValueDecodingContainer {
         let decoder: JSONDecoding
         var codingPath: [any CodingKey] { [] }
@@ -183,14 +183,14 @@ extension JSONDecoding {
         func decode(_ type: String.Type) throws -> String { try decoder.string() }
         func decode(_ type: Double.Type) throws -> Double { try decoder.double() }
         func decode(_ type: Float.Type) throws -> Float { Float(try decoder.double()) }
-        /// All types of integers at once.
+        /// Decodes every integer type.
         func decode<T: Decodable & FixedWidthInteger>(_ type: T.Type) throws -> T { try decoder.integer(type) }
         func decode<T: Decodable>(_ type: T.Type) throws -> T { try T(from: decoder) }
     }
 }
 
-/// Reads the members of an object without the standard library's containers. Those take nearly twice as long, which
-/// matters for the events of every booking. It works only with ``JSON/decode(_:from:limit:)``.
+/// Reads the members of an object without the standard library's containers, which take nearly twice as long. The
+/// difference matters for the events of every booking. This type works only with the decoder of `JSON.decode`.
 struct JSONMembers<Key: CodingKey> {
     private let object: JSON.Object
 
@@ -201,7 +201,7 @@ struct JSONMembers<Key: CodingKey> {
         object = try decoding.members()
     }
 
-    /// The member, which must be there.
+    /// Returns a required member.
     subscript<Value: JSONReadable>(key: Key) -> Value {
         get throws(JSONDecoding.Mismatch) {
             let name = key.stringValue
@@ -212,7 +212,7 @@ struct JSONMembers<Key: CodingKey> {
         }
     }
 
-    /// The member if it is there; a null counts as absent.
+    /// Returns an optional member; nil if it is absent or null.
     subscript<Value: JSONReadable>(key: Key) -> Value? {
         get throws(JSONDecoding.Mismatch) {
             let name = key.stringValue
@@ -233,9 +233,9 @@ struct JSONMembers<Key: CodingKey> {
 
 /// A type that ``JSONMembers`` reads.
 protocol JSONReadable {
-    /// The kind of value, for an error.
+    /// A description of the expected value for error messages, such as "an integer".
     static var expectation: String { get }
-    /// `nil` for a value of another kind.
+    /// Fails for a value of another type.
     init?(_ value: JSON.Value)
 }
 

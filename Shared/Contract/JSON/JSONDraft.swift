@@ -1,15 +1,16 @@
 extension JSON {
-    /// An object that is being edited. Untouched members keep their spelling and their position.
+    /// An editable JSON object. Members that are not edited keep their original bytes and their position.
     public struct Draft {
         private struct Member {
-            /// `nil` for a name that is not a text, such as half of a surrogate pair.
+            /// The decoded name; nil if the name is not valid Unicode, as with half of a surrogate pair.
             let name: String?
             let spelling: ArraySlice<UInt8>
             let value: ArraySlice<UInt8>
         }
         private var members: [Member]
 
-        /// - Throws: ``Unreadable`` if the body is not a JSON object; it may be larger than a message.
+        /// Creates a draft of a JSON object of any size.
+        /// - Throws: ``Unreadable`` if the body is not a JSON object.
         public init(_ body: [UInt8]) throws(Unreadable) {
             let object = try JSON.object(body, limit: .max)
             func spelling(_ token: Token) -> ArraySlice<UInt8> {
@@ -23,7 +24,7 @@ extension JSON {
             }
         }
 
-        /// The object as it is now.
+        /// The edited object as UTF-8, without white space between its members.
         public var body: [UInt8] {
             var body = [UInt8(ascii: "{")]
             for member in members {
@@ -35,20 +36,20 @@ extension JSON {
             return body + [UInt8(ascii: "}")]
         }
 
-        /// Gives a member another value, or adds it at the end.
-        /// - Parameter json: the value, which must be JSON.
+        /// Replaces the value of a member, or appends the member. `json` must be a valid JSON value, and is not
+        /// checked.
         public mutating func set(_ name: String, to json: [UInt8]) {
             let index = members.firstIndex { $0.name == name } ?? members.endIndex
             remove(name)
             members.insert(Member(name: name, spelling: JSON.text(name)[...], value: json[...]), at: index)
         }
 
-        /// Removes a member, if it is there.
+        /// Removes every member with this name.
         public mutating func remove(_ name: String) { members.removeAll { $0.name == name } }
 
         /// Renames a member, if it exists. It replaces a member that already has the new name.
         public mutating func rename(_ name: String, to other: String) {
-            // Of a name that occurs twice the last counts.
+            // If the name occurs twice, the last member wins.
             guard name != other, let value = members.last(where: { $0.name == name })?.value else { return }
             remove(other)
             set(name, to: Array(value))
@@ -60,7 +61,7 @@ extension JSON {
 
     static func text(_ text: String) -> [UInt8] { Array(encode([text]).dropFirst().dropLast()) }
 
-    /// The value of a text that is JSON; `nil` for any other.
+    /// Parses a text that is a single JSON value of any type; nil if the text is not valid JSON.
     public static func value(_ text: String) -> Value? {
         let object = try? parse(Array(#"{"v":"#.utf8) + Array(text.utf8) + [UInt8(ascii: "}")])
         return object?.members.count == 1 ? object?["v"] : nil
@@ -68,8 +69,8 @@ extension JSON {
 }
 
 extension JSON {
-    /// Pretty-prints a body, indented up to 40 levels; `nil` unless it is a JSON object. Numbers, strings and the order
-    /// of members stay as they are.
+    /// Pretty-prints a message body, with indentation for up to 40 levels. Numbers, strings and the order of members
+    /// stay as they are. Returns nil if the body is not a JSON object, or is larger than a message may be.
     public static func readable(_ body: [UInt8]) -> String? {
         guard body.count <= Contract.maximumBodySize, (try? parse(body)) != nil else { return nil }
         var result: [UInt8] = []

@@ -1,9 +1,9 @@
-/// Scans a JSON text once and records the positions of the members of its outermost object or array.
+/// Scans a JSON text once, and records the positions of the members of its outermost object or array.
 ///
-/// Deeper contents are checked but not kept. There is no recursion: nesting costs one byte a level and can't exhaust
-/// the stack.
+/// Nested values are validated, but not recorded. Validation does not recurse: each level of nesting costs one byte, so
+/// deep nesting cannot exhaust the stack.
 struct JSONScanner {
-    /// The place where the text stops being JSON.
+    /// A syntax error, with the offset of the first byte that is not valid JSON.
     struct Malformed: Error, CustomStringConvertible {
         let position: Int
         let expected: String
@@ -12,16 +12,17 @@ struct JSONScanner {
 
     private let bytes: [UInt8]
     private var position: Int
-    /// Whether nested objects are skipped unchecked. Their reader checks them later.
+    /// Whether nested objects are skipped without validation. The events in a bundle are validated when they are
+    /// decoded.
     private var skipsNestedObjects = false
 
-    /// Begins at `position` of `bytes`, which must be valid UTF-8.
+    /// Creates a scanner that starts at `position`. `bytes` must be valid UTF-8.
     init(_ bytes: [UInt8], at position: Int = 0) {
         self.bytes = bytes
         self.position = position
     }
 
-    /// An object with nothing but white space around it.
+    /// Scans an object that has nothing but white space around it.
     mutating func wholeObject() throws(Malformed) -> JSON.Object {
         skipSpace()
         guard current == UInt8(ascii: "{") else { throw failure("a JSON object") }
@@ -31,7 +32,7 @@ struct JSONScanner {
         return object
     }
 
-    /// The object that begins at the current byte, which must be its brace.
+    /// Scans an object. The current byte must be its opening brace.
     mutating func object() throws(Malformed) -> JSON.Object {
         var members: [JSON.Member] = []
         members.reserveCapacity(16)
@@ -48,8 +49,8 @@ struct JSONScanner {
         return JSON.Object(bytes: bytes, members: members)
     }
 
-    /// The objects in the array `name`, which must be the only member of the outermost object. Objects nested in them
-    /// are not checked.
+    /// Scans a text of the form `{"NAME": [OBJECT, …]}`, and returns the objects. Objects that are nested in these
+    /// objects are not validated.
     mutating func objects(in name: String) throws(Malformed) -> [JSON.Object] {
         skipsNestedObjects = true
         skipSpace()
@@ -73,7 +74,7 @@ struct JSONScanner {
         return objects
     }
 
-    /// The elements of the array that begins at the current byte, which must be its bracket.
+    /// Scans an array, and returns its elements. The current byte must be its opening bracket.
     mutating func array() throws(Malformed) -> [JSON.Token] {
         var elements: [JSON.Token] = []
         position += 1
@@ -88,7 +89,7 @@ struct JSONScanner {
         return elements
     }
 
-    /// The value that begins at the current byte, with its contents down to `depth` levels.
+    /// Scans the value at the current byte, and builds its contents down to `depth` levels.
     mutating func tree(depth: Int) throws(Malformed) -> JSON.Tree {
         guard let closing = closingByte, depth > 0 else {
             return .value(JSON.Value(bytes: bytes, token: try value()))
@@ -109,7 +110,7 @@ struct JSONScanner {
         return isObject ? .object(members) : .array(members.map(\.value))
     }
 
-    /// The value that begins at the current byte.
+    /// Scans the value at the current byte.
     private mutating func value() throws(Malformed) -> JSON.Token {
         switch current {
         case UInt8(ascii: "{"): try skipsNestedObjects ? skippedObject() : container(.object)
@@ -174,7 +175,7 @@ struct JSONScanner {
         return JSON.Token(kind: kind, start: start, end: position)
     }
 
-    /// A member's name with its colon.
+    /// Scans a member's name and the colon after it.
     private mutating func key() throws(Malformed) -> JSON.Token {
         skipSpace()
         guard current == UInt8(ascii: "\"") else { throw failure("a name in quotes") }
@@ -204,7 +205,7 @@ struct JSONScanner {
         return JSON.Token(kind: kind, start: start, end: end)
     }
 
-    /// The token of a string is what stands between its quotes.
+    /// Scans a string. The token excludes the quotes.
     private mutating func string() throws(Malformed) -> JSON.Token {
         let start = position + 1
         var kind = JSON.Kind.string

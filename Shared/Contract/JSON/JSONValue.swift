@@ -1,8 +1,8 @@
 extension JSON {
-    /// The kind of a token; a string with a backslash is unescaped when it is read.
+    /// The type of a token. An `escapedString` contains a backslash, and is unescaped only when it is read.
     enum Kind { case null, `true`, `false`, number, string, escapedString, array, object }
 
-    /// The place of a value in its text; that of a string is without its quotes.
+    /// The byte range of a value in the JSON text. The range of a string excludes its quotes.
     struct Token {
         let kind: Kind
         let start: Int
@@ -17,7 +17,8 @@ extension JSON {
         let value: Token
     }
 
-    /// A JSON object whose members are located but not yet decoded. If a name occurs twice, the last one counts.
+    /// A JSON object whose members are located, but decoded only on access. If a name occurs twice, the last member
+    /// wins.
     public struct Object: Sendable {
         let bytes: [UInt8]
         let members: [Member]
@@ -29,17 +30,19 @@ extension JSON {
             hasEscapedNames = members.contains { $0.name.kind == .escapedString }
         }
 
-        /// The value of the member called `name`; nil when there is none (a null is a value).
+        /// Returns the value of the member with this name; nil if there is no such member. A JSON `null` is returned as
+        /// a value.
         public subscript(name: String) -> Value? {
             var name = name
             let member = name.withUTF8 { hasEscapedNames ? last(unescapedAs: $0) : last(spelledAs: $0) }
             return member.map { Value(bytes: bytes, token: $0.value) }
         }
 
-        /// The names of the members, in their order.
+        /// The names of the members in the order of the text, including repeated names.
         public var names: [String] { members.compactMap { Value(bytes: bytes, token: $0.name).string } }
 
-        /// This runs for every field of every message. Most names differ in their length.
+        /// Finds a member by comparing raw bytes. This runs for every field of every message, so it compares the
+        /// lengths first.
         private func last(spelledAs name: UnsafeBufferPointer<UInt8>) -> Member? {
             bytes.withUnsafeBufferPointer { bytes in
                 members.withUnsafeBufferPointer { members in
@@ -56,7 +59,7 @@ extension JSON {
         }
     }
 
-    /// One JSON value, read when it is asked for.
+    /// A JSON value of any type, which is decoded only on access.
     public struct Value: Sendable {
         private let bytes: [UInt8]
         private let token: Token
@@ -68,16 +71,16 @@ extension JSON {
 
         var kind: Kind { token.kind }
 
-        /// Its bytes in the text; those of a string without its quotes.
+        /// The value's bytes in the JSON text. For a string, they exclude the quotes and keep the escapes.
         public var spelling: ArraySlice<UInt8> { bytes[token.start..<token.end] }
 
-        /// Whether it is an object or an array.
+        /// Whether the value is an object or an array.
         public var isContainer: Bool { kind == .object || kind == .array }
 
-        /// Whether it is null.
+        /// Whether the value is the JSON literal `null`.
         public var isNull: Bool { kind == .null }
 
-        /// A JSON boolean; nil for everything else.
+        /// The value of `true` or `false`; nil for any other value.
         public var bool: Bool? {
             switch kind {
             case .true: true
@@ -86,7 +89,8 @@ extension JSON {
             }
         }
 
-        /// A JSON string, its escapes resolved; nil for everything else, and for half of a surrogate pair.
+        /// The value of a string, with its escapes resolved; nil for any other value, and for a string with half of a
+        /// surrogate pair.
         public var string: String? {
             switch kind {
             case .string: String(decoding: spelling, as: UTF8.self)
@@ -95,10 +99,11 @@ extension JSON {
             }
         }
 
-        /// A JSON number without a fractional part however it is spelt (`9`, `9.0`, `0.9e1`), in the range of Int64.
+        /// The value of a whole number in any notation (`9`, `9.0` or `0.9e1`); nil for any other value, and outside
+        /// the range of `Int64`.
         public var integer: Int64? {
             guard kind == .number else { return nil }
-            // Nearly every number is a few digits and nothing else.
+            // This is the fast path for plain digits. Up to 18 digits cannot overflow.
             guard token.length <= 18 else { return number?.integer }
             var result: Int64 = 0
             for byte in spelling {
@@ -108,25 +113,25 @@ extension JSON {
             return result
         }
 
-        /// A JSON number, exactly; nil for everything else.
+        /// The exact value of a number; nil for any other value.
         var number: JSONNumber? { kind == .number ? JSONNumber(spelling) : nil }
 
-        /// A JSON object; nil for everything else.
+        /// The members of an object; nil for any other value.
         public var object: Object? {
             guard kind == .object else { return nil }
             var scanner = JSONScanner(bytes, at: token.start)
             return try? scanner.object()
         }
 
-        /// The elements of a JSON array; nil for everything else.
+        /// The elements of an array; nil for any other value.
         public var array: [Value]? {
             guard kind == .array else { return nil }
             var scanner = JSONScanner(bytes, at: token.start)
             return try? scanner.array().map { Value(bytes: bytes, token: $0) }
         }
 
-        /// The value with its contents down to `depth` levels, read in one pass. In contrast, ``object`` and ``array``
-        /// scan deeper contents again on each level.
+        /// Returns the value with its contents down to `depth` levels, in one pass. Descending with ``object`` and
+        /// ``array`` would scan the nested contents again on each level.
         public func tree(depth: Int) -> Tree {
             var scanner = JSONScanner(bytes, at: token.start)
             guard isContainer, let tree = try? scanner.tree(depth: depth) else { return .value(self) }
@@ -134,9 +139,9 @@ extension JSON {
         }
     }
 
-    /// A JSON value with its contents.
+    /// A JSON value whose objects and arrays have been parsed down to a maximum depth.
     public indirect enum Tree: Sendable {
-        /// A text, number or literal, or an object or array that lies too deep.
+        /// A string, number or literal, or an object or array below the maximum depth.
         case value(Value)
         /// The members of an object, in their order.
         case object([(name: String, value: Tree)])
@@ -164,7 +169,7 @@ extension JSON {
         return String(decoding: result, as: UTF8.self)
     }
 
-    /// The character of one `\u`, or of the two that make a surrogate pair; `rest` begins behind the first `u`.
+    /// Decodes one `\u` escape, or the two escapes of a surrogate pair. `rest` begins after the first `u`.
     private static func scalar(_ rest: inout ArraySlice<UInt8>) -> Unicode.Scalar? {
         let first = codeUnit(&rest)
         guard UTF16.isLeadSurrogate(first) else { return Unicode.Scalar(first) }
@@ -204,16 +209,16 @@ extension JSON {
     }
 }
 
-/// A JSON number, exact and without floating point: ± 0.d₁d₂… × 10^exponent.
+/// The exact value of a JSON number, in the form ± 0.d₁d₂… × 10^exponent.
 struct JSONNumber: Equatable {
     /// Never true for zero.
     let isNegative: Bool
-    /// The digits without zeros at either end; none for zero.
+    /// The decimal digits without leading and trailing zeros; empty for zero.
     let digits: [UInt8]
-    /// The place of the decimal point, counted from before the first digit.
+    /// The position of the decimal point, counted from before the first digit.
     let exponent: Int
 
-    /// `text` must be a number by JSON's grammar.
+    /// Parses `text`, which must be a valid JSON number.
     init(_ text: ArraySlice<UInt8>) {
         var digits: [UInt8] = []
         var point: Int?
@@ -229,7 +234,7 @@ struct JSONNumber: Equatable {
             case UInt8(ascii: "e"), UInt8(ascii: "E"):
                 isExponentNegative = rest.first == UInt8(ascii: "-")
                 for digit in rest where digit >= UInt8(ascii: "0") {
-                    // The limit is far beyond any exponent that fits, and far from overflow.
+                    // Capping the exponent prevents an overflow. No representable number has an exponent near the cap.
                     writtenExponent = min(writtenExponent * 10 + Int(digit - UInt8(ascii: "0")), 1_000_000_000)
                 }
                 break loop
@@ -246,7 +251,7 @@ struct JSONNumber: Equatable {
         self.exponent = digits.isEmpty ? 0 : exponent
     }
 
-    /// Whether it has no fractional part.
+    /// Whether the number has no fractional part.
     var isInteger: Bool { digits.count <= exponent }
 
     /// The number if it is an integer in the range of Int64.

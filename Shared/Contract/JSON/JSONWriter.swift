@@ -1,10 +1,10 @@
-/// The encoder behind ``JSON/encode(_:)``: it writes straight into one buffer.
+/// The `Encoder` that `JSON.encode` uses. It writes directly into one buffer.
 ///
-/// Containers that are nested by hand must be finished before their parent goes on.
+/// A type that creates nested containers must finish each of them before it writes to the parent container again.
 final class JSONWriter: Encoder {
     /// The writer is never shared, so exclusivity checks would only cost time.
     @exclusivity(unchecked) var buffer = JSONBuffer()
-    /// The open levels when the present value began.
+    /// The buffer's depth when the current value began.
     private var base = 0
 
     var codingPath: [any CodingKey] { [] }
@@ -22,7 +22,7 @@ final class JSONWriter: Encoder {
 
     func singleValueContainer() -> any SingleValueEncodingContainer { Single(writer: self) }
 
-    /// Whether the current value asks for its first container. Later containers continue that one.
+    /// Whether the current value has no container yet. If it requests further containers, they append to the first.
     private var isFirstContainer: Bool {
         buffer.close(to: base + 1)
         return buffer.depth == base
@@ -47,14 +47,14 @@ final class JSONWriter: Encoder {
     }
 }
 
-/// Dictionaries, whose own order changes from process to process.
+/// A dictionary with string keys. It is written sorted, because its own order differs between processes.
 private protocol StringKeyed {
     func writeSorted(to writer: JSONWriter) throws
 }
 
 extension Dictionary: StringKeyed where Key == String, Value: Encodable {
     fileprivate func writeSorted(to writer: JSONWriter) throws {
-        // By bytes: String's own order is that of Unicode's canonical forms.
+        // Sort by UTF-8 bytes, because `String` would compare the canonical Unicode forms.
         let members = sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
         try writer.write(SortedMembers(members: members))
     }
@@ -70,7 +70,7 @@ private struct SortedMembers<Value: Encodable>: Encodable {
 }
 
 extension JSONWriter {
-    /// Begins an object inside a container, which has written its name or comma.
+    /// Begins a nested object. The parent container must have written the member's name or the comma.
     fileprivate func nestedObject<Key: CodingKey>(_ type: Key.Type) -> KeyedEncodingContainer<Key> {
         buffer.openObject()
         return KeyedEncodingContainer(Keyed<Key>(writer: self, depth: buffer.depth))
@@ -130,7 +130,7 @@ extension JSONWriter {
             return writer.nestedArray()
         }
 
-        /// The members of a superclass stand among those of its subclass.
+        /// A superclass writes its members into the object of its subclass.
         func superEncoder() -> any Encoder { writer }
 
         func superEncoder(forKey key: Key) -> any Encoder { writer }
@@ -175,7 +175,7 @@ extension JSONWriter {
         func superEncoder() -> any Encoder { writer }
     }
 
-    /// Writes numbers, strings and booleans that are no members of an object.
+    /// The single-value container, which encodes the scalars that the keyed container has no direct method for.
     struct Single: SingleValueEncodingContainer {
         let writer: JSONWriter
         var codingPath: [any CodingKey] { [] }
@@ -185,7 +185,7 @@ extension JSONWriter {
         func encode(_ value: String) { writer.buffer.append(value) }
         func encode(_ value: Double) { writer.buffer.append(value) }
         func encode(_ value: Float) { writer.buffer.append(Double(value)) }
-        /// All types of integers at once.
+        /// Encodes every integer type.
         func encode<T: Encodable & FixedWidthInteger>(_ value: T) { writer.buffer.append(value) }
         func encode<T: Encodable>(_ value: T) throws { try writer.write(value) }
     }

@@ -1,12 +1,12 @@
 extension JSON {
-    /// Whether a byte stands for itself in a JSON string. Quotes, backslashes and control characters do not.
+    /// Whether a byte needs no escaping in a JSON string. Quotes, backslashes and control characters need it.
     static func isPlain(_ byte: UInt8) -> Bool {
         byte >= 0x20 && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
     }
 
-    /// The position of the first byte from `start` on that is not plain; the end if all are plain.
+    /// Returns the index of the first byte at or after `start` that needs escaping, or the end of `bytes`.
     ///
-    /// Most bytes of a message are in strings, so reading and writing test eight bytes at a time.
+    /// Most bytes of a message are in strings, so this function tests eight bytes at a time.
     @inline(__always)
     static func endOfPlainText(in bytes: UnsafeRawBufferPointer, from start: Int) -> Int {
         var end = start
@@ -23,11 +23,13 @@ extension JSON {
     }
 }
 
-/// Each method returns a word in which the highest bit of the first matching byte is set, and no lower bit.
+/// Tests the eight bytes of a word at once. Each method returns a mask whose lowest set bit is the high bit of the
+/// first matching byte, or 0 if no byte matches.
 extension UInt64 {
     private init(repeating byte: UInt8) { self = 0x0101_0101_0101_0101 &* UInt64(byte) }
 
-    /// The subtraction sets the highest bit of a smaller byte. Bytes that had this bit before are masked out.
+    /// The subtraction sets the high bit of a byte that is below `limit`. `~self` excludes the bytes whose high bit was
+    /// already set.
     fileprivate func bytes(below limit: UInt8) -> UInt64 {
         (self &- UInt64(repeating: limit)) & ~self & UInt64(repeating: 0x80)
     }

@@ -1,6 +1,8 @@
 extension JSON.Value {
-    /// The text or number in a typed value of kombu, `{"__type__": "date", "__value__": "2026-11-21"}`; nil for any
-    /// other value. Since 5.3 kombu writes a UUID, a time or a decimal like that.
+    /// The string or number inside a typed value of kombu, Celery's messaging library; nil for any other value.
+    ///
+    /// Since version 5.3, kombu encodes UUIDs, times and decimals as objects such as
+    /// `{"__type__": "date", "__value__": "2026-11-21"}`.
     var untyped: JSON.Value? {
         guard let object, object.members.count == 2, let value = object["__value__"] else { return nil }
         switch object["__type__"]?.string {

@@ -1,30 +1,30 @@
-/// The query `query.advice`.
+/// The query `query.advice`, which asks for recommendations on candy purchases and fares. The reply is an ``Advice``.
 public struct AdviceQuery: TableMessage {
-    /// ``Advice/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``Advice/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for the first page.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the page at this cursor, or for the first page if `after` is nil.
     public init(after: String? = nil) { self.after = after }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("after", \Self.after, Rules.numericCursor)]
 }
 
-/// The reply to `query.advice`. No advice is carried out automatically.
+/// The reply to `query.advice`. No recommendation is applied automatically.
 public struct Advice: Codable, Sendable, Equatable {
-    /// The candies to have for the coming days.
+    /// The recommended purchase of candies for the coming days.
     public struct Candies: Codable, Sendable, Equatable {
-        /// How many days they are for.
+        /// The number of days that the purchase covers.
         public let days: Int
-        /// How many: enough in nine of ten cases.
+        /// The number of candies that covers the demand with 90 % probability.
         public let buy: Int
-        /// What they cost, in minor units.
+        /// The cost of these candies, in minor units.
         public let cost: Int
 
-        /// Candies for some days.
+        /// Creates a recommendation to buy `buy` candies for `days` days, at a total of `cost` minor units.
         public init(days: Int, buy: Int, cost: Int) {
             self.days = days
             self.buy = buy
@@ -32,31 +32,31 @@ public struct Advice: Codable, Sendable, Equatable {
         }
     }
 
-    /// What to do about the fare of a destination.
+    /// The recommended action for a destination's fare.
     public enum Kind: String, Codable, Sendable, CaseIterable {
-        /// Fewer bookings than usual are expected.
+        /// Offer a promotion, because fewer bookings than usual are expected.
         case promotion
-        /// More bookings than usual are expected.
+        /// Raise the fare, because more bookings than usual are expected.
         case raise
-        /// About as many as usual are expected, or too little is known.
+        /// Keep the fare, because the usual number of bookings is expected, or because there is too little data.
         case keep
     }
 
-    /// The advice for one destination.
+    /// The recommendation for one destination's fare, and the numbers on which it is based.
     public struct Fare: Codable, Sendable, Equatable {
-        /// Its name, in NFC.
+        /// The destination's name, normalised to Unicode NFC.
         public let destination: String
-        /// What to do.
+        /// Whether to offer a promotion, raise the fare or keep it.
         public let advice: Kind
-        /// The bookings that are expected, to one decimal.
+        /// The expected number of bookings, rounded to one decimal.
         public let expected: Double
-        /// The average for the same number of days over the last year, or over the history if that is shorter; to one
-        /// decimal.
+        /// The average number of bookings in a period of the same length, rounded to one decimal. The average covers
+        /// the last year, or the available part of it.
         public let usual: Double
-        /// A sentence with the numbers that the advice rests on.
+        /// A sentence for people that explains the recommendation with its numbers.
         public let why: String
 
-        /// An advice; rounds the statistics.
+        /// Creates a recommendation, and rounds `expected` and `usual` to one decimal.
         public init(destination: String, advice: Kind, expected: Double, usual: Double, why: String) {
             self.destination = destination
             self.advice = advice
@@ -66,16 +66,16 @@ public struct Advice: Codable, Sendable, Equatable {
         }
     }
 
-    /// The candies to buy.
+    /// The recommended purchase of candies.
     public let candies: Candies
-    /// By name.
+    /// The recommendations for the destinations of this page, sorted by name.
     public let fares: [Fare]
-    /// Asks for the next page of fares, as `after`; absent on the last page.
+    /// The cursor of the next page of fares. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
-    /// True while the statistics are being rebuilt; else absent.
+    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
     public let rebuilding: Bool?
 
-    /// Advice for the coming days.
+    /// Creates a page of recommendations. Omit `next` for the last page.
     public init(candies: Candies, fares: [Fare], next: String? = nil, rebuilding: Bool? = nil) {
         self.candies = candies
         self.fares = fares

@@ -1,25 +1,25 @@
-/// The query `query.alike`: which rows of an import look like existing bookings? `bookings import` sends it, so that a
-/// row that was corrected since the last import is not booked twice.
+/// The query `query.alike`, which finds stored bookings that resemble the rows of an import. `bookings import` sends
+/// it, so that a row that was corrected since the last import is not booked twice.
 public struct AlikeQuery: Codable, Sendable, Equatable {
     /// The maximum number of rows in one query.
     public static let mostRows = 100
 
-    /// A row.
+    /// The fields of an imported row that are compared with the stored bookings.
     public struct Row: Codable, Sendable, Equatable {
-        /// Its passenger.
+        /// The passenger's name, which may differ from a matching booking's name by typos or missing words.
         public let passengerName: String
-        /// The passenger's age.
+        /// The passenger's age in years, which may differ from a matching booking's age by one year.
         public let passengerAge: Int
-        /// The customer's address.
+        /// The customer's e-mail address.
         public let email: String
-        /// Where it goes.
+        /// The name of the row's destination.
         public let destination: String
-        /// The flight, where it has one.
+        /// The id of the row's flight; nil if the row has none.
         public let flightID: String?
-        /// When another system has confirmed it; nil for a request.
+        /// For a backfill, the time at which another system confirmed the booking; nil for a new request.
         public let confirmedAt: Timestamp?
 
-        /// A row that is about to be booked or backfilled.
+        /// Creates a row from a request that is about to be booked, or backfilled if `confirmedAt` is set.
         public init(_ request: BookingRequest, confirmedAt: Timestamp? = nil) {
             passengerName = request.passengerName
             passengerAge = request.passengerAge
@@ -31,7 +31,8 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
 
         static let fieldNames = CodingKeys.allCases.map(\.rawValue)
 
-        /// Reads a row, whose values need not be those of a valid request; nil if one is missing or of another type.
+        /// Parses a row, whose values need not be valid for a request. Returns nil if a required field is missing, or a
+        /// field has the wrong type.
         fileprivate static func read(_ object: JSON.Object) -> Row? {
             var fields = Fields(object, named: fieldNames)
             var request = BookingRequest()
@@ -53,8 +54,9 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
             case confirmedAt = "confirmed_at"
         }
 
-        /// Whether a booking with the same address and destination may be for this passenger. It allows for a
-        /// misspelled or incomplete name, and for a birthday in between.
+        /// Returns whether a booking with this name and age may be for the row's passenger. The comparison tolerates a
+        /// misspelled or incomplete name, and an age that differs by one year. The caller compares the address and the
+        /// destination.
         public func mayBe(_ name: String, aged age: Int) -> Bool {
             func words(_ text: String) -> [String] {
                 text.split(whereSeparator: \.isWhitespace).map { Text.folded(String($0)) }
@@ -67,13 +69,14 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
         }
     }
 
-    /// The rows, ``mostRows`` at most.
+    /// The rows to look up, at most ``mostRows``.
     public let rows: [Row]
 
-    /// Asks about rows.
+    /// Creates a query for these rows. Split longer lists into queries of at most ``mostRows`` rows.
     public init(_ rows: [Row]) { self.rows = rows }
 
-    /// Reads a body.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a row is invalid, or if there are too many rows.
     public static func read(_ body: [UInt8]) throws(CommandError) -> AlikeQuery {
         let values = (try? Fields.of(body, named: ["rows"]))?["rows"]?.array
         let query = AlikeQuery(values?.compactMap { $0.object.flatMap(Row.read) } ?? [])
@@ -84,20 +87,20 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.alike`.
+/// The reply to `query.alike`: the stored bookings that resemble the rows.
 public struct AlikeAnswer: Codable, Sendable, Equatable {
-    /// A booking that is there already.
+    /// A stored booking that resembles a row.
     public struct Booking: Codable, Sendable, Equatable {
-        /// The index of the row that looks like it, from 0.
+        /// The index of the row in the query, from 0.
         public let row: Int
-        /// Its request.
+        /// The request id of the stored booking.
         public let requestID: String
-        /// Its number.
+        /// The booking number of the stored booking.
         public let bookingNumber: Int
-        /// Its passenger.
+        /// The passenger's name in the stored booking.
         public let passengerName: String
 
-        /// A booking that a row looks like.
+        /// Creates a match between the row at the index `row` and a stored booking.
         public init(row: Int, requestID: String, bookingNumber: Int, passengerName: String) {
             self.row = row
             self.requestID = requestID
@@ -113,9 +116,9 @@ public struct AlikeAnswer: Codable, Sendable, Equatable {
         }
     }
 
-    /// By row; a row may look like several.
+    /// The matches, sorted by row. A row can have several matches.
     public let bookings: [Booking]
 
-    /// The bookings that were found.
+    /// Creates a reply from matches that are already sorted by row.
     public init(bookings: [Booking]) { self.bookings = bookings }
 }

@@ -1,28 +1,29 @@
-/// The query `query.ask`: a question in somebody's own words.
+/// The query `query.ask`, which sends a question in plain language to the optional service assistant. A question never
+/// changes any data. The reply is an ``AskAnswer``.
 public struct AskQuery: TableMessage {
-    /// The maximum length of a question, in characters.
+    /// The maximum length of a question, in code points.
     public static let longest = 1_000
-    /// The maximum number of earlier questions.
+    /// The maximum number of questions in ``before``.
     public static let mostBefore = 10
 
-    /// In Spanish or English.
+    /// The question in Spanish or English, 1 to 1,000 code points.
     public var question = ""
-    /// `es` or `en`, in which to answer; nil for that of the question.
+    /// The language of the answer, `es` or `en`; nil means the language of the question.
     public var language: String?
-    /// The questions that the same person has asked before, oldest first.
+    /// Up to 10 previous questions of the same user, oldest first, as context for a follow-up question.
     public var before: [String] = []
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``question`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for a question. For a follow-up question, pass the previous questions in `before`.
     public init(question: String, language: String? = nil, before: [String] = []) {
         self.question = question
         self.language = language
         self.before = before
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("question", required: \Self.question, Rules.question),
         MessageField("language", \Self.language, Rules.language),
@@ -43,23 +44,25 @@ extension Rules {
     }
 }
 
-/// The reply to `query.ask`, without the facts that it rests on.
+/// The reply to `query.ask`. The JSON also has the `facts` on which the answer is based, which this type omits.
 public struct AskAnswer: Codable, Sendable, Equatable {
-    /// One or a few sentences. Every number in them comes from the facts or from the question.
+    /// The answer in one or a few sentences. Every number in it comes from the facts or from the question.
     public let answer: String
-    /// `es` or `en`.
+    /// The language of the answer, `es` or `en`.
     public let language: String
-    /// Who understood the question and worded the answer: `rules` or `model`.
+    /// What interpreted the question and wrote the answer: `rules` for the built-in rules, or `model` for a language
+    /// model.
     public let by: String
-    /// The question that was answered, in the assistant's own words. Nil from an assistant of 0.3 or before.
+    /// The question as the assistant understood it. Show this text with the answer. Nil in the replies of releases up
+    /// to 0.3.
     public let understood: String?
 
-    /// An answer without ``understood``.
+    /// Creates a reply in which ``understood`` is nil.
     public init(answer: String, language: String, by: String) {
         self.init(answer: answer, language: language, by: by, understood: nil)
     }
 
-    /// An answer.
+    /// Creates a reply that also restates the question in `understood`.
     public init(answer: String, language: String, by: String, understood: String?) {
         self.answer = answer
         self.language = language

@@ -2,6 +2,7 @@ extension BookingStatus {
     /// Nil while the booking is pending.
     package var outcome: BookingOutcome? { if case .decided(let outcome) = self { outcome } else { nil } }
 
+    /// The request id.
     package var id: String {
         switch self {
         case .pending(let requestID, _): requestID

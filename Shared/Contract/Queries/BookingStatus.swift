@@ -1,8 +1,8 @@
-/// The reply to `query.booking` and to a duplicate request: the booking's current state.
+/// The current state of a booking, which is the reply to `query.booking` and to a duplicate request.
 public enum BookingStatus: Codable, Sendable, Equatable {
-    /// `{"request_id", "booking_number", "status": "pending"}`
+    /// The request is stored, but has no outcome yet.
     case pending(requestID: String, bookingNumber: Int)
-    /// The outcome as it was published.
+    /// The booking is confirmed, rejected or cancelled.
     case decided(BookingOutcome)
 
     private enum CodingKeys: String, CodingKey {
@@ -13,7 +13,7 @@ public enum BookingStatus: Codable, Sendable, Equatable {
 
     private static let pending = "pending"
 
-    /// Tells them apart by `status`.
+    /// Decodes `pending` if the field `status` has that value, and an outcome otherwise.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         if try container.decode(String.self, forKey: .status) == Self.pending {

@@ -1,34 +1,37 @@
-/// The query `query.find`: bookings by what a passenger knows, the latest first, in pages.
+/// The query `query.find`, which searches for bookings. Only operators may send it. The reply is a page of
+/// ``FoundBookings``.
 public struct FindQuery: TableMessage {
-    /// A booking's number, `request_id` or `group_id`, an e-mail address, or words of a name or their beginnings.
+    /// The search text, 1 to 300 code points: a booking number, request id, group id or e-mail address, or words or
+    /// word prefixes of a name.
     public var text = ""
-    /// ``FoundBookings/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``FoundBookings/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A query without fields.
+    /// Creates an empty query. Set ``text`` before you send it.
     public init() {}
 
-    /// Asks for a page.
+    /// Creates a search for this text. Omit `after` for the first page.
     public init(text: String, after: String? = nil) {
         self.text = text
         self.after = after
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("text", required: \Self.text, Rule.text(1...300)),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 
-/// The reply to `query.find`.
+/// The reply to `query.find`: one page of matching bookings.
 public struct FoundBookings: Codable, Sendable, Equatable {
-    /// Each as `query.booking` has it.
+    /// The current state of each matching booking, newest first.
     public let bookings: [BookingStatus]
-    /// Asks for earlier bookings, as `after`; absent if there can be none. A page may be empty although it has one.
+    /// The cursor for searching older bookings. Repeat the query with this value in `after`, even if this page is
+    /// empty. Nil if the search is complete.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(bookings: [BookingStatus], next: String?) {
         self.bookings = bookings
         self.next = next

@@ -1,51 +1,51 @@
-/// The reply to `query.flight`.
+/// A flight with its schedule, seats and price. It is the reply to `query.flight`, and an element of a ``FlightList``.
 public struct Flight: Codable, Sendable, Equatable {
-    /// What became of a flight. Later statuses get no case: see ``Flight/rawStatus``.
+    /// The state of a flight. Statuses that later releases add have no case: see ``Flight/rawStatus``.
     public enum Status: String, Codable, Sendable, CaseIterable {
-        /// It is still to come.
+        /// The departure time is in the future.
         case scheduled
-        /// Its departure has passed.
+        /// The departure time has passed.
         case departed
-        /// `flight.cancel` has ended it. It stays cancelled when its departure passes.
+        /// The flight was cancelled. It keeps this status after its departure time.
         case cancelled
     }
 
-    /// The flight.
+    /// The id by which requests and holds name the flight.
     public let flightID: String
-    /// Where it goes, in NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// The departure.
+    /// The current departure time. Show it in ``originTimeZone``.
     public let departsAt: Timestamp
-    /// How many seats it has.
+    /// The capacity of the flight, including the taken and held seats.
     public let seats: Int
-    /// How many of them are taken, by pending bookings too.
+    /// The number of seats that confirmed and pending bookings have taken.
     public let seatsTaken: Int
-    /// Its status, as on the wire; absent in the replies of releases up to 0.3.
+    /// The `status` field as it was received; nil in the replies of releases up to 0.3.
     public private(set) var rawStatus: String?
-    /// ``rawStatus`` as a case; nil if it is absent or unknown.
+    /// The case for ``rawStatus``; nil if that property is nil, or has a value without a case in this version.
     public var status: Status? { rawStatus.flatMap(Status.init) }
-    /// Where the flight departs, in NFC.
+    /// The place of departure in Unicode NFC; nil if the flight has no origin.
     public var origin: String?
-    /// The arrival.
+    /// The arrival time; nil if the flight has none.
     public var arrivesAt: Timestamp?
     /// The flight's own fare, in minor units; nil if the destination's fare applies.
     public var baseFare: Int?
     /// The flight's own tax, in minor units; nil if the destination's tax applies.
     public var tax: Int?
-    /// When the sale ends; nil if it ends with the departure.
+    /// The time at which the sale ends; nil if it ends at departure.
     public var saleEndsAt: Timestamp?
-    /// The seats in valid holds. Replies of releases up to 0.4 lack this field and the next two.
+    /// The number of unused seats in valid holds; nil in the replies of releases up to 0.4.
     public var seatsHeld: Int?
-    /// The seats that are neither taken nor held.
+    /// The number of seats that are neither taken nor held; nil in the replies of releases up to 0.4.
     public var seatsFree: Int?
-    /// The price of a seat without pet and promotion, in minor units.
+    /// The price of one seat without pet and promotion, in minor units; nil in the replies of releases up to 0.4.
     public var totalPrice: Int?
-    /// The IANA name of the origin's time zone, if one is set.
+    /// The IANA name of the origin's time zone; nil if none is set.
     public var originTimeZone: String?
-    /// The IANA name of the destination's time zone, if one is set.
+    /// The IANA name of the destination's time zone; nil if none is set.
     public var destinationTimeZone: String?
 
-    /// Whether the flight replaces an amount of its destination.
+    /// Whether the flight overrides the fare or the tax of its destination.
     package var hasOwnFare: Bool { baseFare != nil || tax != nil }
 
     /// The values that `flight.schedule` can change.
@@ -54,7 +54,7 @@ public struct Flight: Codable, Sendable, Equatable {
             .terms(after: self)
     }
 
-    /// A flight as it is now.
+    /// Creates a flight with a status. The other optional properties are nil.
     public init(
         flightID: String, destination: String, departsAt: Timestamp, seats: Int, seatsTaken: Int, status: Status
     ) {
@@ -63,7 +63,7 @@ public struct Flight: Codable, Sendable, Equatable {
         rawStatus = status.rawValue
     }
 
-    /// A flight without a status.
+    /// Creates a flight in which the status and all other optional properties are nil.
     public init(flightID: String, destination: String, departsAt: Timestamp, seats: Int, seatsTaken: Int) {
         self.flightID = flightID
         self.destination = destination

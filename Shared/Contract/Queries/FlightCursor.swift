@@ -1,4 +1,5 @@
-/// Where a page of `query.flights` ends: the departure of its last flight in milliseconds, a space, and the flight's id.
+/// The position after a page of `query.flights`. Its text is the last flight's departure time in milliseconds, a space,
+/// and that flight's id.
 package struct FlightCursor: Sendable, Equatable {
     package let departsAt: Timestamp
     package let flightID: String
@@ -9,9 +10,9 @@ package struct FlightCursor: Sendable, Equatable {
         flightID = flight.flightID
     }
 
-    /// Nil for a text that no page has as its `next`.
+    /// Parses the `next` of a page. Fails for any other text.
     package init?(_ text: String) {
-        // By bytes: an id that begins with a combining mark forms one character with the space.
+        // Split by bytes, because an id that begins with a combining mark forms one `Character` with the space.
         let parts = text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1, omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
         guard parts.count == 2, !parts[1].isEmpty, let milliseconds = Int64(parts[0]) else { return nil }

@@ -1,23 +1,23 @@
-/// The query `query.forecast`.
+/// The query `query.forecast`, which predicts the bookings of the coming days. The reply is a ``Forecast``.
 public struct ForecastQuery: TableMessage {
-    /// How many days to forecast, today included.
+    /// The number of days to forecast, including today: 1 to 60.
     public var days = 28
-    /// Only this destination, in NFC; nil for all.
+    /// Limits the forecast to this destination; nil includes all destinations.
     public var destination: String?
-    /// ``Forecast/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``Forecast/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for 28 days and all destinations.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for 1 to 60 days from today, for one destination or for all.
     public init(days: Int = 28, destination: String? = nil, after: String? = nil) {
         self.days = days
         self.destination = destination
         self.after = after
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("days", withDefault: \Self.days, Rules.forecastDays),
         MessageField("destination", \Self.destination, Rules.destination),
@@ -25,18 +25,18 @@ public struct ForecastQuery: TableMessage {
     ]
 }
 
-/// The reply to `query.forecast`: the bookings that are expected, today included.
+/// The reply to `query.forecast`: the expected bookings from today on.
 public struct Forecast: Codable, Sendable, Equatable {
-    /// The expected value, and the bounds of the 80 % prediction interval.
+    /// An expected value with its 80 % prediction interval.
     public struct Range: Codable, Sendable, Equatable {
-        /// To one decimal.
+        /// The expected value, rounded to one decimal.
         public let expected: Double
-        /// The lower bound.
+        /// The lower bound of the 80 % prediction interval.
         public let low: Int
-        /// The upper bound.
+        /// The upper bound of the 80 % prediction interval.
         public let high: Int
 
-        /// Rounds all three.
+        /// Creates a range. `expected` is rounded to one decimal, and the bounds to whole numbers.
         public init(expected: Double, low: Double, high: Double) {
             self.expected = (expected * 10).rounded() / 10
             self.low = Int(low.rounded())
@@ -44,18 +44,18 @@ public struct Forecast: Codable, Sendable, Equatable {
         }
     }
 
-    /// The forecast for one day.
+    /// The expected number of bookings on one day, with its 80 % prediction interval.
     public struct DayRange: Codable, Sendable, Equatable {
-        /// The day.
+        /// The date in the installation's `REPORT_TIME_ZONE`.
         public let day: Day
-        /// To one decimal.
+        /// The expected value, rounded to one decimal.
         public let expected: Double
-        /// The lower bound.
+        /// The lower bound of the 80 % prediction interval.
         public let low: Int
-        /// The upper bound.
+        /// The upper bound of the 80 % prediction interval.
         public let high: Int
 
-        /// The range of a day.
+        /// Creates the forecast of a day from the values of `range`.
         public init(day: Day, _ range: Range) {
             self.day = day
             expected = range.expected
@@ -64,20 +64,20 @@ public struct Forecast: Codable, Sendable, Equatable {
         }
     }
 
-    /// The forecast for one destination.
+    /// The expected number of bookings to one destination, with its 80 % prediction interval.
     public struct Line: Codable, Sendable, Equatable {
-        /// Its name, in NFC.
+        /// The destination's name, normalised to Unicode NFC.
         public let destination: String
-        /// To one decimal.
+        /// The expected value, rounded to one decimal.
         public let expected: Double
-        /// The lower bound.
+        /// The lower bound of the 80 % prediction interval.
         public let low: Int
-        /// The upper bound.
+        /// The upper bound of the 80 % prediction interval.
         public let high: Int
-        /// The bookings of as many days before.
+        /// The number of bookings in the preceding period of the same length.
         public let before: Int
 
-        /// The range of a destination.
+        /// Creates the forecast of a destination from the values of `range`, and the count of the preceding period.
         public init(destination: String, _ range: Range, before: Int) {
             self.destination = destination
             expected = range.expected
@@ -87,28 +87,29 @@ public struct Forecast: Codable, Sendable, Equatable {
         }
     }
 
-    /// Today, the first day.
+    /// The first day of the forecast, which is today in the installation's `REPORT_TIME_ZONE`.
     public let from: Day
-    /// How many days.
+    /// The length of the forecast in days.
     public let days: Int
-    /// How many days the forecast rests on.
+    /// The number of past days on which the forecast is based; 0 if there are no bookings.
     public let historyDays: Int
-    /// The bookings of all days.
+    /// The expected number of bookings in the whole period.
     public let bookings: Range
-    /// Their total prices, in minor units.
+    /// The expected sum of these bookings' total prices, in minor units.
     public let collected: Range
-    /// Their candies.
+    /// The expected number of candies for these bookings.
     public let candies: Range
-    /// The bookings of each day.
+    /// The expected bookings of each day.
     public let daily: [DayRange]
-    /// By expected bookings, most first, then by name.
+    /// The destinations of this page, in descending order of expected bookings, and then by name. They need not add up
+    /// to ``bookings``.
     public let destinations: [Line]
-    /// Asks for the next page of destinations, as `after`; absent on the last page.
+    /// The cursor of the next page of destinations. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
-    /// True while the statistics are being rebuilt; else absent.
+    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
     public let rebuilding: Bool?
 
-    /// A forecast.
+    /// Creates a page of a forecast. Omit `next` for the last page.
     public init(
         from: Day, days: Int, historyDays: Int, bookings: Range, collected: Range, candies: Range, daily: [DayRange],
         destinations: [Line], next: String? = nil, rebuilding: Bool? = nil

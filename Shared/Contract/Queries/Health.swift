@@ -8,11 +8,11 @@ package enum HealthReporter: String, Sendable, CaseIterable {
     case candyAccounting = "candy-accounting"
     case assistant
 
-    /// Whether the service has a server or a store. These services also report the queues of all services. The others
-    /// reply only since 0.6.
+    /// Whether the service depends on a server or a store. Such a service also reports the queues of all services. The
+    /// other services reply to health queries only from release 0.6 on.
     package var hasServer: Bool { ![.pricing, .candyAccounting, .assistant].contains(self) }
 
-    /// Such as `query.health.stats`.
+    /// The routing key of the service's health query, such as `query.health.stats`.
     package var routingKey: String { "query.health." + rawValue }
 }
 
@@ -27,11 +27,11 @@ package struct HealthQuery: TableMessage {
 package struct ServiceHealth: Codable, Sendable, Equatable {
     /// A server or store that the service needs.
     package struct Dependency: Codable, Sendable, Equatable {
-        /// Such as `PostgreSQL`.
+        /// The dependency's name, such as `PostgreSQL`.
         package let name: String
-        /// What is wrong with it; absent if it works.
+        /// The dependency's error; nil if the dependency works.
         package let problem: String?
-        /// Something to know that is no problem, such as that mails are only logged.
+        /// Additional information that does not indicate a problem, for example that mails are only logged.
         package let note: String?
 
         package init(_ name: String, problem: String?, note: String? = nil) {
@@ -44,7 +44,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     /// A queue as the broker shows it.
     package struct Queue: Codable, Sendable, Equatable {
         package let queue: String
-        /// The messages that are ready. Both numbers are absent if the broker does not tell them.
+        /// The number of messages that are ready for delivery. Like `consumers`, it is nil if the broker does not
+        /// report it.
         package let messages: Int?
         package let consumers: Int?
 
@@ -55,13 +56,13 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
-    /// Things that wait, such as pending bookings.
+    /// A backlog of waiting items, such as pending bookings.
     package struct Waiting: Codable, Sendable, Equatable {
-        /// Absent if they were not counted.
+        /// The number of items; nil if they were not counted.
         package let count: Int?
-        /// Since when the oldest waits.
+        /// The time at which the oldest item started waiting.
         package let since: Timestamp?
-        /// The oldest one's id.
+        /// The id of the oldest item.
         package let oldest: String?
 
         package init(count: Int?, since: Timestamp?, oldest: String? = nil) {
@@ -74,7 +75,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     /// A queue whose messages make no progress, although the queue has a consumer.
     package struct Stall: Codable, Sendable, Equatable {
         package let queue: String
-        /// For how long the consumer has been stuck; absent if its messages fail instead.
+        /// The number of seconds for which the consumer has been stuck; nil if its messages fail instead.
         package let seconds: Int?
         /// The cause of the stall, or the latest error of a message that fails repeatedly.
         package let error: String?
@@ -132,9 +133,9 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
 
     package let service: String
     package let version: String
-    /// The replica's time, against which `since` is to be read.
+    /// The replica's current time. Compare each `since` with this time, not with the local clock.
     package let at: Timestamp
-    /// The replica's `CURRENCY`; absent in the replies of releases up to 0.5.
+    /// The replica's `CURRENCY`; nil in the replies of releases up to 0.5.
     package var currency: String?
     package var dependencies: [Dependency] = []
     package var queues: [Queue] = []
@@ -142,17 +143,17 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var pending: Waiting?
     /// booking-intake's commands that wait in its inbox.
     package var commands: Waiting?
-    /// Those of the commands that wait for no booking, and so should be executed now.
+    /// The commands in the inbox that are ready to execute, because they wait for no booking.
     package var due: Waiting?
     /// The queues of this replica that make no progress.
     package var stalls: [Stall]?
-    /// What listeners refuse, as booking-intake has stored it.
+    /// The routing keys for which a listener's queue refuses events. Only booking-intake reports them.
     package var refusals: [Refusal]?
-    /// dead-letter's open letters.
+    /// The open dead letters. Only dead-letter reports them.
     package var letters: Waiting?
-    /// Why this replica is not ready, apart from ``missing``.
+    /// The reasons why this replica is not ready, apart from ``missing``.
     package var problems: [Problem]?
-    /// What an operator should correct, although this replica works.
+    /// The conditions that an operator should correct, although this replica works.
     package var warnings: [Problem]?
     /// The exchanges and queues that the operator has not declared.
     package var missing: [String]?

@@ -10,7 +10,7 @@ package struct LedgerCursor: Sendable, Equatable {
         self.kind = kind
     }
 
-    /// Nil for a text that no page has as its `next`.
+    /// Parses the `next` of a page. Fails for any other text.
     package init?(_ text: String) {
         let parts = text.split(separator: " ")
         guard parts.count == 3, let milliseconds = Int64(parts[0]), let number = Int(parts[1]), number.isPosition,

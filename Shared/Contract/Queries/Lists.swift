@@ -1,20 +1,21 @@
-/// The query `query.bookings`: bookings by their number, in pages.
+/// The query `query.bookings`, which lists bookings in pages, sorted by booking number. The reply is a ``BookingList``.
 public struct BookingsQuery: TableMessage {
-    /// Only those of this publisher; nil for all.
+    /// Selects the bookings of this publisher; nil selects all. A publisher name in the routing key overrides it.
     public var publisher: String?
-    /// Only bookings whose requests were stored on this day or later. It is set exactly when ``to`` is.
+    /// Selects the bookings that were requested on this day or later, in the installation's `REPORT_TIME_ZONE`. Set it
+    /// together with ``to``, or leave both nil.
     public var from: Day?
-    /// Only up to this day, which is included.
+    /// The last day of the range that begins with ``from``. This day is included.
     public var to: Day?
-    /// Only those that have this status now; nil for all.
+    /// Selects the bookings that currently have this status; nil selects all.
     public var status: BookingLine.Status?
-    /// ``BookingList/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``BookingList/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for the first page of all bookings.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for a page of bookings. A filter that is nil selects all bookings.
     public init(
         publisher: String? = nil, days: ClosedRange<Day>? = nil, status: BookingLine.Status? = nil, after: String? = nil
     ) {
@@ -25,10 +26,10 @@ public struct BookingsQuery: TableMessage {
         self.after = after
     }
 
-    /// The days asked for; nil for all.
+    /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField(from: \Self.from, to: \.to),
@@ -37,23 +38,23 @@ public struct BookingsQuery: TableMessage {
     ]
 }
 
-/// A booking in a list.
+/// The summary of a booking in a ``BookingList``. Use a ``BookingQuery`` for the details.
 public struct BookingLine: Codable, Sendable, Equatable {
-    /// What became of the request so far.
+    /// The status of a booking, which is `pending` until the request is confirmed or rejected.
     public enum Status: String, Codable, Sendable, CaseIterable { case pending, confirmed, rejected, cancelled }
 
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// Its status now.
+    /// The booking's current status.
     public let status: Status
-    /// In minor units; absent unless it was confirmed.
+    /// The total price in minor units; nil unless the booking was confirmed.
     public let totalPrice: Int?
-    /// Since when it has this status.
+    /// The time at which the booking reached its current status.
     public let occurredAt: Timestamp
-    /// The number of its latest `booking.changed`; absent if it has not changed.
+    /// The ``BookingChanged/change`` of the booking's latest change; nil if the booking has not changed.
     public var change: Int?
 
-    /// A booking as it is now.
+    /// Creates a line in which ``change`` is nil.
     public init(requestID: String, status: Status, totalPrice: Int?, occurredAt: Timestamp) {
         self.requestID = requestID
         self.status = status
@@ -70,39 +71,42 @@ public struct BookingLine: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.bookings`.
+/// The reply to `query.bookings`: one page of bookings.
 public struct BookingList: Codable, Sendable, Equatable {
-    /// By booking number; a page may be empty although further ones follow.
+    /// The bookings of this page, sorted by booking number. A page may be empty although further pages follow.
     public let bookings: [BookingLine]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(bookings: [BookingLine], next: String?) {
         self.bookings = bookings
         self.next = next
     }
 }
 
-/// The query `query.flights`: flights by their departure, in pages.
+/// The query `query.flights`, which searches for flights by route, dates and free seats. The reply is a ``FlightList``.
 public struct FlightsQuery: TableMessage {
-    /// Only those to this destination, in NFC; nil for all.
+    /// Selects the flights to this destination; nil selects all destinations.
     public var destination: String?
-    /// Only flights from this origin, in NFC; nil for all.
+    /// Selects the flights from this origin; nil selects all origins.
     public var origin: String?
-    /// Only flights that are on sale and have at least this many free seats.
+    /// Selects the flights that are on sale and have at least this many free seats; nil applies neither condition.
     public var seats: Int?
-    /// Only flights that depart on this day or later. It is set exactly when ``to`` is.
+    /// Selects the flights that depart on this day or later. Set it together with ``to``, or leave both nil.
+    ///
+    /// The days are in the time zone of ``origin``, or in the installation's `REPORT_TIME_ZONE` if the query has no
+    /// origin with a zone.
     public var from: Day?
-    /// Only up to this day, which is included.
+    /// The last day of the range that begins with ``from``. This day is included.
     public var to: Day?
-    /// ``FlightList/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``FlightList/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for the first page of all flights.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for a page of flights. Set ``origin`` and ``seats`` afterwards to narrow the search.
     public init(destination: String? = nil, days: ClosedRange<Day>? = nil, after: String? = nil) {
         self.destination = destination
         from = days?.lowerBound
@@ -110,10 +114,10 @@ public struct FlightsQuery: TableMessage {
         self.after = after
     }
 
-    /// The days asked for; nil for all.
+    /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
@@ -123,47 +127,51 @@ public struct FlightsQuery: TableMessage {
     ]
 }
 
-/// The reply to `query.flights`.
+/// The reply to `query.flights`: one page of flights.
 public struct FlightList: Codable, Sendable, Equatable {
-    /// By departure, then by id.
+    /// The flights of this page, sorted by departure time, and then by id.
     public let flights: [Flight]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(flights: [Flight], next: String?) {
         self.flights = flights
         self.next = next
     }
 }
 
-/// The query `query.destinations`. Without `after` the reply has all of them, however long it is.
+/// The query `query.destinations`, which lists the destinations with their fares and taxes. The reply is a
+/// ``DestinationList``.
 public struct DestinationsQuery: TableMessage {
-    /// ``DestinationList/next`` of the page before, empty for the first page; nil for all destinations at once.
+    /// The cursor of the page to fetch: ``DestinationList/next`` from the previous reply, or an empty string for the
+    /// first page. Nil requests all destinations in one reply, however large it is.
     public var after: String?
 
-    /// A message without fields.
+    /// Creates a query for all destinations in one reply.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the page at this cursor. An empty string means the first page, and nil all destinations.
     public init(after: String? = nil) { self.after = after }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("after", \Self.after, Rules.textCursor)]
 }
 
-/// The reply to `query.destinations`.
+/// The reply to `query.destinations`, with one page or all of the destinations.
 public struct DestinationList: Codable, Sendable, Equatable {
-    /// By name.
+    /// The destinations, sorted by name.
     public let destinations: [Destination]
-    /// Asks for the next page, as `after`; absent on the last page, and where all were asked for at once.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page, and if the query
+    /// asked for all destinations.
     public let next: String?
-    /// The installation's currency. Releases up to 0.5 send neither this field nor the next.
+    /// The ISO 4217 code of the installation's currency; nil in the replies of releases up to 0.5.
     public var currency: String?
-    /// The installation's `REPORT_TIME_ZONE`, which also applies to places without a time zone.
+    /// The installation's `REPORT_TIME_ZONE`, which also applies to origins and destinations without a time zone; nil
+    /// in the replies of releases up to 0.5.
     public var timeZone: String?
 
-    /// A page, or all of them.
+    /// Creates a reply without a currency and a time zone. Omit `next` for the last page.
     public init(destinations: [Destination], next: String? = nil) {
         self.destinations = destinations
         self.next = next
@@ -175,12 +183,12 @@ public struct DestinationList: Codable, Sendable, Equatable {
     }
 }
 
-/// The pages of lists, which fit a message.
+/// Limits the pages of lists, so that each reply fits into a message.
 public enum Page {
-    /// How many bytes of lines a page has. The rest of the message has some 16 KiB.
+    /// The maximum size of a page's encoded lines, in bytes. It leaves 16 KiB for the rest of the reply.
     public static let size = 48 << 10
 
-    /// How many lines fit a page, at least one.
+    /// Returns how many of the first lines fit into `limit` bytes of JSON. The first line counts even if it is larger.
     public static func count<Line: Encodable>(of lines: some Sequence<Line>, size limit: Int = size) -> Int {
         var count = 0
         var size = 0
@@ -192,8 +200,8 @@ public enum Page {
         return count
     }
 
-    /// Encodes a reply with as many lines as fit a page. If all fit, each line is encoded only once.
-    /// - Parameter reply: makes the reply from the first lines.
+    /// Encodes a reply with as many lines as fit into a page. If all lines fit, each is encoded only once.
+    /// - Parameter reply: builds the reply from a prefix of `lines`.
     package static func encode<Line: Encodable>(_ lines: [Line], as reply: ([Line]) -> some Encodable) -> [UInt8] {
         let whole = JSON.encode(reply(lines))
         return whole.count <= size ? whole : JSON.encode(reply(Array(lines.prefix(count(of: lines)))))

@@ -1,20 +1,21 @@
-/// The query `query.booking`.
+/// The query `query.booking`, which fetches the current state of a booking. The reply is a ``BookingStatus``, or the
+/// refusal `not_found`.
 public struct BookingQuery: TableMessage {
-    /// The booking asked for.
+    /// The request id of the booking to fetch.
     public var requestID = ""
-    /// Asks for ``BookingOutcome/trip``. Releases up to 0.4 ignore this field.
+    /// Whether the reply includes `BookingOutcome.trip`. Releases up to 0.4 ignore this field.
     package var withTrip: Bool?
-    /// Makes the trip describe the transaction of the booking's latest event up to this time. Without it, and in
-    /// release 0.5, the trip has only confirmations.
+    /// Makes the trip describe the transaction that caused the booking's latest event up to this time. If the time is
+    /// nil, and always in release 0.5, the trip describes only confirmations.
     package var tripAt: Timestamp?
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``requestID`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the booking with this request id.
     public init(requestID: String) { self.requestID = requestID }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("with_trip", \Self.withTrip, Rules.flag),
@@ -22,74 +23,79 @@ public struct BookingQuery: TableMessage {
     ]
 }
 
-/// The query `query.destination`.
+/// The query `query.destination`, which fetches a destination's current fare and taxes. The reply is a ``Destination``,
+/// or the refusal `not_found`.
 public struct DestinationQuery: TableMessage {
-    /// The destination asked for, in NFC.
+    /// The destination's name, which is case-sensitive.
     public var destination = ""
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``destination`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the destination with this name.
     public init(destination: String) { self.destination = destination }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("destination", required: \Self.destination, Rules.destination)]
 }
 
-/// The query `query.flight`.
+/// The query `query.flight`, which fetches a flight with its price and free seats. The reply is a ``Flight``, or the
+/// refusal `not_found`.
 public struct FlightQuery: TableMessage {
-    /// The flight asked for.
+    /// The id of the flight to fetch.
     public var flightID = ""
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``flightID`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the flight with this id.
     public init(flightID: String) { self.flightID = flightID }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("flight_id", required: \Self.flightID, Rules.flightID)]
 }
 
-/// The query `query.customer`.
+/// The query `query.customer`, which fetches a customer's loyalty points and number of bookings. The reply is a
+/// ``CustomerAnswer``, or the refusal `not_found` if the address has never had a confirmed booking.
 public struct CustomerQuery: TableMessage {
-    /// The address asked for, trimmed.
+    /// The customer's e-mail address, in any letter case.
     public var email = ""
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``email`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the customer with this e-mail address.
     public init(email: String) { self.email = email }
 
-    /// The address in the form in which addresses are compared: lower case.
+    /// The e-mail address in lower case, which is the form in which addresses are compared.
     public var customerKey: String { email.lowercased() }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [MessageField("email", required: \Self.email, Rules.email)]
 }
 
-/// The query `query.report`.
+/// The query `query.report`, which fetches the booking statistics. The reply is a ``Report``.
 public struct ReportQuery: TableMessage {
-    /// Only this destination's statistics, in NFC; nil for all.
+    /// Limits the report to this destination; nil includes all destinations.
     public var destination: String?
-    /// Only the statistics from this day on. It is set exactly when ``to`` is.
+    /// The first day of the report, in the installation's `REPORT_TIME_ZONE`. Set it together with ``to``, or leave
+    /// both nil for all days.
     public var from: Day?
-    /// Only the statistics up to this day, which is included; never before ``from``.
+    /// The last day of the report, which is included and must not be before ``from``.
     public var to: Day?
-    /// The unit by which to break the statistics down into ``Report/periods``; only with ``from`` and ``to``.
+    /// The unit by which the report is divided into ``Report/periods``; nil for no periods. It requires ``from`` and
+    /// ``to``.
     public var by: ReportUnit?
-    /// Only the bookings of this publisher; nil for all.
+    /// Limits the report to this publisher's bookings; nil includes all publishers.
     public var publisher: String?
 
-    /// The most periods of a report.
+    /// The maximum number of periods into which ``by`` may divide a report.
     public static let mostPeriods = 100
 
-    /// A message without fields.
+    /// Creates a query for the statistics of all bookings.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the statistics. A filter that is nil includes all bookings.
     public init(
         destination: String? = nil, from: Day? = nil, to: Day? = nil, by: ReportUnit? = nil, publisher: String? = nil
     ) {
@@ -100,13 +106,14 @@ public struct ReportQuery: TableMessage {
         self.publisher = publisher
     }
 
-    /// Whether the report is of everything, so that it has `customers` and `preferred_destination`.
+    /// Whether the query has no filter. Only then does the reply have ``Report/customers`` and
+    /// ``Report/preferredDestination``.
     public var isUnfiltered: Bool { destination == nil && from == nil && publisher == nil }
 
-    /// The days of the report; nil for all.
+    /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
@@ -114,7 +121,8 @@ public struct ReportQuery: TableMessage {
         MessageField("publisher", \Self.publisher, Rules.publisher),
     ]
 
-    /// Reads a body, and refuses a query for too many periods.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if `by` lacks the dates or would produce too many periods.
     public static func read(_ body: [UInt8]) throws(CommandError) -> ReportQuery {
         try readFields(body) { query, fields in
             guard let by = query.by else { return }
@@ -127,29 +135,30 @@ public struct ReportQuery: TableMessage {
 }
 
 extension Day {
-    /// The days from one to another; nil if there is none.
+    /// Returns `from...to`; nil if either day is nil, or if `from` is after `to`.
     static func range(_ from: Day?, _ to: Day?) -> ClosedRange<Day>? {
         guard let from, let to, from <= to else { return nil }
         return from...to
     }
 }
 
-/// The reply to `query.destination`; amounts in minor units of ``currency``.
+/// A destination with its current fare and taxes, which is the reply to `query.destination`. A flight can override the
+/// fare and the tax.
 public struct Destination: Codable, Sendable, Equatable {
-    /// The name, in NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// The fare in force.
+    /// The fare of one seat before discount and taxes, in minor units.
     public let baseFare: Int
-    /// The tax in force.
+    /// The tax on one seat, in minor units.
     public let tax: Int
-    /// The tax on a pet in force.
+    /// The additional tax for a passenger with a pet, in minor units.
     public let petTax: Int
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public let currency: String
-    /// The IANA name of the destination's time zone, if one is set.
+    /// The IANA name of the destination's time zone; nil if none is set.
     public var timeZone: String?
 
-    /// A destination at its present fare and taxes.
+    /// Creates a destination without a time zone. The amounts are in minor units.
     public init(destination: String, baseFare: Int, tax: Int, petTax: Int, currency: String = Contract.currency) {
         self.destination = destination
         self.baseFare = baseFare
@@ -168,16 +177,16 @@ public struct Destination: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.customer`.
+/// The reply to `query.customer`, with the totals of one e-mail address.
 public struct CustomerAnswer: Codable, Sendable, Equatable {
-    /// The address, in lower case.
+    /// The e-mail address from the query.
     public let email: String
-    /// Its points, less those of cancelled bookings.
+    /// The customer's loyalty points, excluding the points of cancelled bookings.
     public let loyaltyPoints: Int
-    /// How many bookings it has that are confirmed and not cancelled.
+    /// The number of the customer's bookings that are confirmed and not cancelled.
     public let bookings: Int
 
-    /// A customer as it is now.
+    /// Creates a reply with the totals of this e-mail address.
     public init(email: String, loyaltyPoints: Int, bookings: Int) {
         self.email = email
         self.loyaltyPoints = loyaltyPoints

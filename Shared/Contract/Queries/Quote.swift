@@ -1,21 +1,22 @@
-/// The query `query.quote`: what a booking would cost, and whether its flight could be booked now.
+/// The query `query.quote`, which asks what a booking would cost, and whether its flight can be booked at present. It
+/// reserves nothing. The reply is a ``Quote``.
 ///
-/// Its body is a `booking.request` without `request_id`. Only the destination is required. The other fields are checked
-/// by the same rules if they are present.
+/// The JSON has the form of a `booking.request` in which only the destination is required. Any other fields of a
+/// request, except `request_id`, are validated if they are present.
 public struct QuoteRequest: TableMessage {
-    /// In NFC.
+    /// The name of a registered destination, which is case-sensitive.
     public var destination = ""
-    /// False when absent.
+    /// Whether to include the pet tax.
     public var hasPet = false
-    /// False when absent.
+    /// Whether to deduct the promotion's 10 % of the base fare.
     public var hasPromotion = false
-    /// The flight asked about; nil for none.
+    /// The id of the flight to price and check; nil uses the destination's fare, and checks no flight.
     public var flightID: String?
 
-    /// A message without fields.
+    /// Creates an empty query. Set ``destination`` before you send it.
     public init() {}
 
-    /// A message to send.
+    /// Creates a query for the price of one seat to a destination, or on one flight if `flightID` is set.
     public init(destination: String, hasPet: Bool = false, hasPromotion: Bool = false, flightID: String? = nil) {
         self.destination = destination
         self.hasPet = hasPet
@@ -23,7 +24,7 @@ public struct QuoteRequest: TableMessage {
         self.flightID = flightID
     }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", required: \Self.destination, Rules.destination),
         MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
@@ -31,7 +32,8 @@ public struct QuoteRequest: TableMessage {
         MessageField("flight_id", \Self.flightID, Rules.flightID),
     ]
 
-    /// Reads a body; one wrong field makes it invalid.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if the destination is missing, or if a field other than `request_id` is invalid.
     public static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
         var fields = try Fields.of(body, named: BookingRequest.fieldNames)
         _ = BookingRequest(&fields)
@@ -45,35 +47,37 @@ public struct QuoteRequest: TableMessage {
     }
 }
 
-/// The reply to `query.quote`; amounts in minor units of ``currency``.
+/// The reply to `query.quote`: the current price of one seat. The price is not guaranteed; a ``SeatHold`` guarantees
+/// it.
 public struct Quote: Codable, Sendable, Equatable {
-    /// The destination, in NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// The fare in force.
+    /// The fare before discount and taxes, in minor units.
     public let baseFare: Int
-    /// What the promotion takes off, 0 without it.
+    /// The promotion's discount in minor units; 0 without the promotion.
     public let discount: Int
-    /// The tax in force.
+    /// The tax without the pet tax, in minor units.
     public let tax: Int
-    /// 0 without a pet.
+    /// The pet tax in minor units; 0 without a pet.
     public let petTax: Int
-    /// base_fare − discount + tax + pet_tax.
+    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units.
     public let totalPrice: Int
-    /// tax + pet_tax; nil in the reply of a version that didn't have it.
+    /// The sum of ``tax`` and ``petTax``; nil in the replies of releases that lack this field.
     public let taxes: Int?
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public package(set) var currency: String
-    /// The flight asked about; absent for none.
+    /// The flight id from the query; nil if the query had none.
     public let flightID: String?
-    /// Why a booking on the flight would be rejected now, as on the wire; absent if it would be accepted.
+    /// The `reason` field as it was received: why a booking on the flight would be rejected at present. Nil if it would
+    /// be accepted.
     public package(set) var rawReason: String?
-    /// ``rawReason`` as a case. Nil means that the flight can be booked, so an unknown reason reads as
-    /// `invalidRequest`. A quote never has that reason otherwise.
+    /// Why a booking on the flight would be rejected at present. Nil means that the flight can be booked, so an unknown
+    /// ``rawReason`` maps to `invalidRequest`, which a quote never has otherwise.
     public var reason: BookingOutcome.Reason? {
         rawReason.map { BookingOutcome.Reason(rawValue: $0) ?? .invalidRequest }
     }
 
-    /// The quote of a price.
+    /// Creates a quote in the default currency. Set `reason` if the flight cannot be booked.
     public init(
         destination: String, price: Price, flightID: String? = nil, reason: BookingOutcome.Reason? = nil
     ) {
@@ -103,24 +107,25 @@ public struct Quote: Codable, Sendable, Equatable {
     }
 }
 
-/// A quote query with the fare and taxes of its destination, from booking-intake to pricing.
+/// The message `quote.fared`, with which booking-intake forwards a quote query to pricing, together with the
+/// destination's fare and taxes.
 public struct QuoteFared: Codable, Sendable, Equatable {
-    /// The destination's name.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// Whether a pet comes along.
+    /// Whether the price includes the pet tax.
     public let hasPet: Bool
-    /// Whether the promotion applies.
+    /// Whether the promotion's discount applies.
     public let hasPromotion: Bool
-    /// In minor units.
+    /// The destination's fare before discount and taxes, in minor units.
     public let baseFare: Int
-    /// In minor units.
+    /// The destination's tax, in minor units.
     public let tax: Int
-    /// In minor units, whether there is a pet or not.
+    /// The destination's pet tax in minor units, even if ``hasPet`` is false.
     public let petTax: Int
-    /// ISO 4217; absent if a release up to 0.5 has sent the query.
+    /// The ISO 4217 code of the amounts' currency; nil if a release up to 0.5 has sent the message.
     public let currency: String?
 
-    /// The query with the current fare and taxes.
+    /// Combines a query with the current fare and taxes of its destination.
     public init(_ request: QuoteRequest, _ fares: Destination) {
         destination = fares.destination
         hasPet = request.hasPet
@@ -138,7 +143,7 @@ public struct QuoteFared: Codable, Sendable, Equatable {
         return quote
     }
 
-    /// The price of such a booking.
+    /// The price that results from the amounts, the pet and the promotion.
     public var price: Price {
         Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
     }

@@ -1,15 +1,17 @@
 /// The reply to `query.report`: statistics of the confirmed bookings that are not cancelled.
 ///
-/// Amounts are in minor units of ``currency``. No number is ever negative.
+/// A booking counts on the day of its outcome, and a cancellation is subtracted from the day of the confirmation. For
+/// accounting, use ``sold`` and ``refunded``, which do not change after a period has ended. Amounts are in minor units
+/// of ``currency``, and no number is negative.
 public struct Report: Codable, Sendable, Equatable {
-    /// The candies of the bookings.
+    /// The candies that the children among the passengers have received.
     public struct Candies: Codable, Sendable, Equatable {
-        /// How many.
+        /// The number of candies.
         public var count: Int
-        /// What they cost.
+        /// The cost of all these candies, in minor units.
         public var cost: Int
 
-        /// None, unless said otherwise.
+        /// Creates the totals, which are zero by default.
         public init(count: Int = 0, cost: Int = 0) {
             self.count = count
             self.cost = cost
@@ -18,16 +20,16 @@ public struct Report: Codable, Sendable, Equatable {
 
     /// The statistics of one destination.
     public struct Line: Codable, Sendable, Equatable {
-        /// Its name, in NFC.
+        /// The destination's name, normalised to Unicode NFC.
         public var destination: String
-        /// How many bookings.
+        /// The number of confirmed, uncancelled bookings to the destination.
         public var bookings: Int
-        /// The sum of their total prices.
+        /// The sum of these bookings' total prices, in minor units.
         public var collected: Int
-        /// The sum of their tax and pet_tax.
+        /// The sum of these bookings' taxes and pet taxes, in minor units.
         public var tax: Int
 
-        /// The statistics of `destination`.
+        /// Creates the statistics of a destination, which are zero by default.
         public init(destination: String, bookings: Int = 0, collected: Int = 0, tax: Int = 0) {
             self.destination = destination
             self.bookings = bookings
@@ -38,28 +40,28 @@ public struct Report: Codable, Sendable, Equatable {
 
     /// A number of bookings, and the sum of their total prices.
     public struct Sales: Codable, Sendable, Equatable {
-        /// How many.
+        /// The number of bookings.
         public var count: Int
-        /// The sum of their total prices.
+        /// The sum of the bookings' total prices, in minor units.
         public var amount: Int
 
-        /// None, unless said otherwise.
+        /// Creates the totals, which are zero by default.
         public init(count: Int = 0, amount: Int = 0) {
             self.count = count
             self.amount = amount
         }
     }
 
-    /// The sales of one publisher.
+    /// The statistics of one publisher.
     public struct PublisherLine: Codable, Sendable, Equatable {
-        /// Its name.
+        /// The publisher's name, as in ``BookingOutcome/publisher``.
         public var publisher: String
-        /// How many bookings.
+        /// The number of the publisher's confirmed, uncancelled bookings.
         public var bookings: Int
-        /// The sum of their total prices.
+        /// The sum of these bookings' total prices, in minor units.
         public var collected: Int
 
-        /// The sales of `publisher`.
+        /// Creates the statistics of a publisher, which are zero by default.
         public init(publisher: String, bookings: Int = 0, collected: Int = 0) {
             self.publisher = publisher
             self.bookings = bookings
@@ -67,64 +69,64 @@ public struct Report: Codable, Sendable, Equatable {
         }
     }
 
-    /// The key in ``rejections`` of the rejections whose reason was not counted.
+    /// The key in ``rejections`` for the rejections that were counted without a reason.
     public static let unknownReason = "unknown"
 
-    /// The first day of a period; nil unless the report is one of ``periods``.
+    /// The first day of the period; nil unless this report is an element of ``periods``.
     public var from: Day?
-    /// The last day of a period.
+    /// The last day of the period, which is included; nil unless this report is an element of ``periods``.
     public var to: Day?
-    /// How many bookings are confirmed and not cancelled.
+    /// The number of bookings that are confirmed and not cancelled.
     public var bookingsConfirmed = 0
-    /// How many requests were rejected, those of `invalid_request` included.
+    /// The number of rejected requests, including invalid requests.
     public var bookingsRejected = 0
-    /// How many bookings were cancelled.
+    /// The number of bookings that were confirmed and then cancelled.
     public var bookingsCancelled = 0
-    /// The sum of the total prices.
+    /// The value still booked: the sum of the total prices, in minor units. Later cancellations reduce it.
     public var totalCollected = 0
-    /// The sum of tax and pet_tax.
+    /// The sum of the taxes and pet taxes, in minor units.
     public var taxCollected = 0
-    /// The sum of the discounts.
+    /// The sum of the promotion's discounts, in minor units.
     public var discounts = 0
-    /// How many bookings are with a pet.
+    /// The number of bookings with a pet.
     public var pets = 0
-    /// How many passengers are infants (``Infant``).
+    /// The number of passengers younger than 12.
     public var infants = 0
-    /// How many bookings are with the promotion.
+    /// The number of bookings with the promotion.
     public var promotions = 0
-    /// The candies.
+    /// The number and the cost of the bookings' candies.
     public var candies = Candies()
-    /// The sum of the loyalty points.
+    /// The loyalty points that were awarded and not revoked.
     public var loyaltyPoints = 0
-    /// What was sold in the report's days, bookings that were cancelled later included; only in a report by dates.
+    /// The bookings that were confirmed on the report's days, including those that were cancelled later; nil if the
+    /// query has no dates.
     public var sold: Sales?
-    /// What was cancelled in the report's days, whenever it was sold; only in a report by dates.
+    /// The bookings that were cancelled on the report's days, whenever they were sold; nil if the query has no dates.
     public var refunded: Sales?
-    /// What passengers write, counted on the day of the comment; nil, and then absent, without comments.
+    /// The statistics of passengers' comments, which count on the day of the comment; nil if there are no comments.
     public var comments: CommentFigures?
-    /// How many customers there are; nil, and then absent, in a filtered report.
+    /// The number of e-mail addresses that have had a confirmed booking; nil if the query has a filter.
     public var customers: Int?
-    /// The destination with the most bookings. Nil is encoded as null if the report has ``customers``, and is absent
-    /// otherwise.
+    /// The destination with the most bookings; nil if there is none, or if the query has a filter.
     public var preferredDestination: String?
-    /// By bookings, most first, then by name; a period has none.
+    /// The destinations in descending order of bookings, and then by name; empty in an element of ``periods``.
     public var destinations: [Line] = []
-    /// ``bookingsRejected`` by reason; nil, and then absent, without rejections and in a period.
+    /// The number of rejections for each reason code; nil if there are none, and in an element of ``periods``.
     public var rejections: [String: Int]?
-    /// The publishers with the most bookings, most first, then by name; nil, and then absent, if there are none and in
-    /// a period.
+    /// The publishers with the most bookings, in descending order of bookings, and then by name; nil if there are none,
+    /// and in an element of ``periods``.
     public var publishers: [PublisherLine]?
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public var currency = Contract.currency
-    /// True while the statistics are being rebuilt; else absent.
+    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
     public var rebuilding: Bool?
-    /// The statistics of each day, week or month, oldest first; only if the query had `by`.
+    /// The statistics of each day, week or month, oldest first; nil unless the query sets ``ReportQuery/by``.
     public var periods: [Report]?
 
-    /// A report of nothing yet.
+    /// Creates a report with zero counts in the default currency.
     public init() {}
 
-    /// By bookings, most first, then by name in the order of code points.
+    /// Sorts ``destinations`` in descending order of bookings, and then by the code points of their names.
     public mutating func sortDestinations() {
         destinations.sort { left, right in
             left.bookings != right.bookings
@@ -160,7 +162,8 @@ public struct Report: Codable, Sendable, Equatable {
         case periods
     }
 
-    /// A period has no destinations and no currency.
+    /// Decodes a report or a period. A period gets no destinations and the default currency, because its JSON has
+    /// neither.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         from = try container.decodeIfPresent(Day.self, forKey: .from)
@@ -189,7 +192,8 @@ public struct Report: Codable, Sendable, Equatable {
         periods = try container.decodeIfPresent([Report].self, forKey: .periods)
     }
 
-    /// Encodes `preferred_destination` as null where the synthesized method would leave it out.
+    /// Encodes a report, or only the totals for a period. If the report has ``customers``, a missing
+    /// ``preferredDestination`` is encoded as `null` instead of being omitted.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encodeIfPresent(from, forKey: .from)

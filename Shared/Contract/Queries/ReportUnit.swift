@@ -1,12 +1,14 @@
-/// The units into which a report can divide its days: `by` in `query.report`.
+/// The length of the periods into which ``ReportQuery/by`` divides a report.
 public enum ReportUnit: String, Codable, Sendable, CaseIterable {
+    /// A calendar day.
     case day
-    /// From Monday to Sunday.
+    /// A week from Monday to Sunday.
     case week
+    /// A calendar month.
     case month
 
-    /// The units of a range of days, oldest first. The first and the last are cut to the range.
-    /// - Parameter limit: the maximum number to return.
+    /// Divides a range of days into periods, and returns at most the first `limit` of them. The first and the last
+    /// period of the range are clipped to the range.
     public func periods(of days: ClosedRange<Day>, limit: Int = .max) -> [ClosedRange<Day>] {
         var periods: [ClosedRange<Day>] = []
         var first = days.lowerBound
@@ -19,7 +21,7 @@ public enum ReportUnit: String, Codable, Sendable, CaseIterable {
         return periods
     }
 
-    /// The last day of the unit in which a day lies.
+    /// Returns the last day of the period that contains `day`.
     private func end(of day: Day) -> Day {
         switch self {
         case .day: day
@@ -30,12 +32,13 @@ public enum ReportUnit: String, Codable, Sendable, CaseIterable {
 }
 
 extension Day {
-    /// The day `days` later, or earlier if negative, clamped to the calendar.
+    /// Returns the day that is `days` later, or earlier for a negative number. The result is clamped to the years 0000
+    /// to 9999.
     public func advanced(by days: Int) -> Day {
         let days = daysSince1970 + min(max(days, -4_000_000), 4_000_000)
         return Day(of: Timestamp(milliseconds: Int64(days) * 86_400_000))
     }
 
-    /// 0 for Monday to 6 for Sunday.
+    /// The day of the week, from 0 for Monday to 6 for Sunday.
     public var weekday: Int { daysSince1970 + 3 - (daysSince1970 + 3).floorDivided(by: 7) * 7 }
 }

@@ -1,26 +1,28 @@
-/// The query `query.changes`: the audit log of fares, departures and seats, latest first, in pages.
+/// The query `query.changes`, which lists the audit log of one destination or one flight, in pages. Only operators may
+/// send it. The reply is a ``ChangeList``.
 public struct ChangesQuery: TableMessage {
-    /// The destination whose fare and taxes are asked about.
+    /// The destination whose changes are listed. Set either this property or ``flightID``.
     public var destination: String?
-    /// Or the flight.
+    /// The id of the flight whose changes are listed. Set either this property or ``destination``.
     public var flightID: String?
-    /// ``ChangeList/next`` of the page before; nil for the first page.
+    /// The cursor of the page to fetch: ``ChangeList/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// A query without fields.
+    /// Creates an empty query. Set either ``destination`` or ``flightID`` before you send it.
     public init() {}
 
-    /// Asks for the first page about a flight.
+    /// Creates a query for the first page of a flight's changes.
     public init(flightID: String) { self.flightID = flightID }
 
-    /// Its fields.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 
-    /// Reads a body, which names one of both.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or unless exactly one of `destination` and `flight_id` is set.
     public static func read(_ body: [UInt8]) throws(CommandError) -> ChangesQuery {
         try readFields(body) { query, fields in
             if (query.destination == nil) == (query.flightID == nil) {
@@ -30,32 +32,32 @@ public struct ChangesQuery: TableMessage {
     }
 }
 
-/// The changeable terms of a destination or a flight. Those that don't apply are absent.
+/// The changeable values of a destination or a flight. The properties that do not apply are nil.
 public struct SaleTerms: Codable, Sendable, Equatable {
-    /// Of a destination or a flight, in minor units.
+    /// The fare of a destination, or a flight's own fare, in minor units.
     public var baseFare: Int?
-    /// Of a destination or a flight, in minor units.
+    /// The tax of a destination, or a flight's own tax, in minor units.
     public var tax: Int?
-    /// Of a destination, in minor units.
+    /// The pet tax of a destination, in minor units.
     public var petTax: Int?
-    /// Of a destination.
+    /// The IANA name of a destination's time zone.
     public var timeZone: String?
-    /// Of a flight.
+    /// The destination of a flight.
     public var destination: String?
-    /// Of a flight.
+    /// The departure time of a flight.
     public var departsAt: Timestamp?
-    /// Of a flight.
+    /// The capacity of a flight.
     public var seats: Int?
-    /// Of a flight.
+    /// The place of departure of a flight.
     public var origin: String?
-    /// Of a flight.
+    /// The arrival time of a flight.
     public var arrivesAt: Timestamp?
-    /// Of a flight.
+    /// The time at which the sale of a flight ends.
     public var saleEndsAt: Timestamp?
-    /// Whether the flight was cancelled.
+    /// Whether a flight is cancelled.
     public var cancelled: Bool?
 
-    /// Nothing.
+    /// Creates a value in which all properties are nil.
     public init() {}
 
     private enum CodingKeys: String, CodingKey {
@@ -71,18 +73,19 @@ public struct SaleTerms: Codable, Sendable, Equatable {
     }
 }
 
-/// A change of a destination or a flight.
+/// An entry in the audit log of a destination or a flight.
 public struct SaleChange: Codable, Sendable, Equatable {
-    /// When.
+    /// The time of the change.
     public let at: Timestamp
-    /// Who made the change: the broker's user, or the program's name if the user is unknown.
+    /// The sender's login, as verified by the broker. A name that the sender only claimed appears as
+    /// `NAME (unverified)`.
     public let by: String
-    /// Absent when it was registered.
+    /// The values before the change; nil if the change registered the destination or flight.
     public let before: SaleTerms?
-    /// What is so since then.
+    /// The values after the change.
     public let after: SaleTerms
 
-    /// A change that was noted.
+    /// Creates an entry. Pass nil as `before` for a registration.
     public init(at: Timestamp, by: String, before: SaleTerms?, after: SaleTerms) {
         self.at = at
         self.by = by
@@ -91,14 +94,14 @@ public struct SaleChange: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.changes`.
+/// The reply to `query.changes`: one page of the audit log.
 public struct ChangeList: Codable, Sendable, Equatable {
-    /// Latest first.
+    /// The changes of this page, newest first.
     public let changes: [SaleChange]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(changes: [SaleChange], next: String?) {
         self.changes = changes
         self.next = next

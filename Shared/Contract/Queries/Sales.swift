@@ -1,30 +1,32 @@
-/// The query `query.sales`: the ledger of sales and refunds, oldest first, in pages.
+/// The query `query.sales`, which lists the ledger of sales and refunds in pages, oldest first. The reply is a
+/// ``SalesList``.
 public struct SalesQuery: TableMessage {
-    /// Only entries of this day or later. It is set exactly when ``to`` is.
+    /// Selects the entries of this day or later, in the installation's `REPORT_TIME_ZONE`. Set it together with ``to``,
+    /// or leave both nil.
     public var from: Day?
-    /// Only up to this day, which is included.
+    /// The last day of the range that begins with ``from``. This day is included.
     public var to: Day?
-    /// Only the bookings of this publisher; nil for all.
+    /// Selects the bookings of this publisher; nil selects all. A publisher name in the routing key overrides it.
     public var publisher: String?
-    /// Only the bookings to this destination; nil for all except the test destinations.
+    /// Selects the bookings to this destination; nil selects all except the test destinations.
     public var destination: String?
-    /// ``SalesList/next`` of the previous page; nil for the first page.
+    /// The cursor of the page to fetch: ``SalesList/next`` from the previous reply, or nil for the first page.
     public var after: String?
 
-    /// Asks for the whole ledger.
+    /// Creates a query for the first page of the whole ledger.
     public init() {}
 
-    /// Asks for a page of some days.
+    /// Creates a query for a page of the entries on these days, or on all days if `days` is nil.
     public init(days: ClosedRange<Day>?, after: String? = nil) {
         from = days?.lowerBound
         to = days?.upperBound
         self.after = after
     }
 
-    /// The days asked for; nil for all.
+    /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The fields of the message.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField(from: \Self.from, to: \.to),
         MessageField("publisher", \Self.publisher, Rules.publisher),
@@ -33,64 +35,67 @@ public struct SalesQuery: TableMessage {
     ]
 }
 
-/// A row of the ledger. It has no personal data. Amounts are in minor units, and negative in a refund.
+/// A sale or a refund in the ledger. It contains no personal data. Amounts are in minor units, and negative in a
+/// refund.
 public struct LedgerEntry: Codable, Sendable, Equatable {
-    /// What happened to the booking.
+    /// The kind of a ledger entry.
     public enum Kind: String, Codable, Sendable, CaseIterable {
-        /// The confirmation.
+        /// The booking was confirmed.
         case sale
-        /// The cancellation.
+        /// The booking was cancelled, or replaced by an exchange.
         case refund
     }
 
     /// The time of the confirmation or the cancellation.
     public let at: Timestamp
-    /// A sale or a refund.
+    /// Whether the entry is a sale or a refund.
     public let kind: Kind
-    /// The booking's number.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The booking's request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// In NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// The fare before the discount.
+    /// The fare before discount and taxes, in minor units; negative in a refund.
     public let baseFare: Int
-    /// What a promotion has deducted.
+    /// The promotion's discount in minor units; negative in a refund, and 0 without the promotion.
     public let discount: Int
-    /// The tax without the pet tax.
+    /// The tax without the pet tax, in minor units; negative in a refund.
     public let tax: Int
-    /// 0 without a pet.
+    /// The pet tax in minor units; negative in a refund, and 0 without a pet.
     public let petTax: Int
-    /// `base_fare − discount + tax + pet_tax`
+    /// The total, `baseFare − discount - tax - petTax`, in minor units; negative in a refund.
     public let totalPrice: Int
-    /// Who requested the booking; absent if release 0.1 has stored the booking.
+    /// The publisher that requested the booking; nil if release 0.1 has stored the booking.
     public var publisher: String?
-    /// The booking's group.
+    /// The id of the booking's group; nil if the booking has no group.
     public var groupID: String?
-    /// The booking's current flight.
+    /// The id of the booking's current flight; nil if the booking has no flight.
     public var flightID: String?
-    /// The origin of that flight.
+    /// The origin of the booking's current flight; nil if there is none.
     public var origin: String?
-    /// The current departure of that flight.
+    /// The current departure time of that flight; nil if the booking has no flight.
     public var departsAt: Timestamp?
-    /// The IANA name of the origin's time zone, if one is set.
+    /// The IANA name of the origin's time zone; nil if none is set.
     public var originTimeZone: String?
-    /// In the sale of an exchange: the `request_id` of the replaced booking.
+    /// In the sale of an exchange, the request id of the replaced booking; otherwise nil.
     public var replaces: String?
-    /// In a refund: `exchanged` or `flight_cancelled`; absent for a requested cancellation.
+    /// In a refund, `exchanged` or `flight_cancelled`; nil for a requested cancellation, and in a sale.
     public var reason: String?
-    /// In the refund of an exchange: the `request_id` of the new booking.
+    /// In the refund of an exchange, the request id of the new booking; otherwise nil.
     public var replacedBy: String?
-    /// Who made the sale or the cancellation, as in the booking's history. A publisher sees only its own name.
+    /// The sender that caused the sale or the cancellation, as in ``HistoryStep/by``. A publisher sees only its own
+    /// name.
     public var by: String?
-    /// True in a sale that another system has made, and `booking.record` has brought in; otherwise absent.
+    /// True in a sale that was backfilled with a ``BookingRecord``; otherwise nil.
     public var recorded: Bool?
 
-    /// Whether the row is one half of an exchange. Its refund is credited to the new booking, and not paid back.
+    /// Whether the entry is the sale or the refund of an exchange. Such a refund is credited to the new booking, and
+    /// not paid back.
     public var isExchange: Bool { replaces != nil || replacedBy != nil }
 
-    /// An entry without its optional fields.
-    /// - Parameter price: what the booking has cost. A refund negates the amounts.
+    /// Creates an entry whose optional properties are nil. Pass the booking's positive price: the amounts are negated
+    /// for a refund.
     public init(at: Timestamp, kind: Kind, bookingNumber: Int, requestID: String, destination: String, price: Price) {
         let sign = kind == .sale ? 1 : -1
         self.at = at
@@ -125,16 +130,16 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.sales`.
+/// The reply to `query.sales`: one page of the ledger.
 public struct SalesList: Codable, Sendable, Equatable {
-    /// Oldest first. A page may be empty although further pages follow.
+    /// The sales and refunds of this page, oldest first. A page may be empty although further pages follow.
     public let sales: [LedgerEntry]
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public let currency: String
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(sales: [LedgerEntry], currency: String, next: String?) {
         self.sales = sales
         self.currency = currency

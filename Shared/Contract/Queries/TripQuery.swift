@@ -1,29 +1,32 @@
-/// The query `query.trip`: all bookings of a trip, in pages. Exactly one of the three ids names the trip.
+/// The query `query.trip`, which lists all bookings of a trip in pages. The reply is a ``TripBookings``.
+///
+/// A trip is a group, or a booking without a group, together with the bookings that have replaced them in an exchange.
+/// Set exactly one of ``groupID``, ``requestID`` and ``bookingNumber``.
 public struct TripQuery: TableMessage {
-    /// The trip's group.
+    /// The id of the trip's group.
     public var groupID: String?
-    /// Any booking of the trip.
+    /// The request id of any booking of the trip.
     public var requestID: String?
-    /// The number of any booking of the trip.
+    /// The booking number of any booking of the trip.
     public var bookingNumber: Int?
-    /// ``TripBookings/next`` of the previous page; nil for the first page.
+    /// The cursor of the page to fetch: ``TripBookings/next`` from the previous reply, or nil for the first page.
     public var after: String?
-    /// Asks for ``TripBookings/hasNumericIDs``.
+    /// Whether the reply includes `TripBookings.hasNumericIDs`.
     package var withNumericIDs: Bool?
 
-    /// A query without fields.
+    /// Creates an empty query. Set one of the three ids before you send it.
     public init() {}
 
-    /// Asks for the trip of a group.
+    /// Creates a query for the trip of the group with this id.
     public init(groupID: String) { self.groupID = groupID }
 
-    /// Asks for the trip of a booking.
+    /// Creates a query for the trip that contains the booking with this request id.
     public init(requestID: String) { self.requestID = requestID }
 
-    /// Asks for the trip of the booking with this number.
+    /// Creates a query for the trip that contains the booking with this number.
     public init(bookingNumber: Int) { self.bookingNumber = bookingNumber }
 
-    /// The fields of the message.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     public static let fields = [
         MessageField("group_id", \Self.groupID, Rules.requestID),
         MessageField("request_id", \Self.requestID, Rules.requestID),
@@ -32,7 +35,8 @@ public struct TripQuery: TableMessage {
         MessageField("with_numeric_ids", \Self.withNumericIDs, Rules.flag),
     ]
 
-    /// Reads a body, which must name one trip.
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or unless exactly one of the three ids is set.
     public static func read(_ body: [UInt8]) throws(CommandError) -> TripQuery {
         try readFields(body) { query, fields in
             let names = [
@@ -45,20 +49,21 @@ public struct TripQuery: TableMessage {
     }
 }
 
-/// The reply to `query.trip`.
+/// The reply to `query.trip`: one page of a trip's bookings.
 public struct TripBookings: Codable, Sendable, Equatable {
-    /// The trip's group; absent for a trip without a group.
+    /// The id of the trip's group; nil for a trip without a group.
     public let groupID: String?
-    /// By booking number, each as `query.booking` has it. Cancelled and replaced bookings are included.
+    /// The current state of each booking, sorted by booking number. Cancelled and replaced bookings are included.
     public let bookings: [BookingStatus]
-    /// Asks for the next page, as `after`; absent on the last page.
+    /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
-    /// The flights that a passenger can no longer take in their order; absent if there are none. Each page has all.
+    /// Up to 20 pairs of flights that a passenger can no longer take in order; nil if there are none. Every page has
+    /// the same list.
     public package(set) var outOfOrder: [FlightConflict]?
     /// Whether any request id of the installation consists of digits, and so can be mistaken for a booking's number.
     package var hasNumericIDs: Bool?
 
-    /// A page.
+    /// Creates a page. Pass nil as `next` for the last page.
     public init(groupID: String?, bookings: [BookingStatus], next: String?) {
         self.groupID = groupID
         self.bookings = bookings
@@ -72,7 +77,7 @@ public struct TripBookings: Codable, Sendable, Equatable {
         case hasNumericIDs = "has_numeric_ids"
     }
 
-    /// This page, preceded by the bookings of the earlier pages.
+    /// Returns this page with the bookings of the earlier pages inserted at the front.
     package func following(_ earlier: [BookingStatus]) -> TripBookings {
         var trip = TripBookings(groupID: groupID, bookings: earlier + bookings, next: next)
         trip.outOfOrder = outOfOrder

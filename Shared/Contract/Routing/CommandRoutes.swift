@@ -1,4 +1,4 @@
-/// The section of ``RouteTable`` for the commands that other programs send.
+/// The section of ``RouteTable`` for the commands that external programs send.
 package struct CommandRoutes: Sendable {
     package let bookingRequest = TypedRoute(
         .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .everybody,

@@ -7,7 +7,7 @@ package enum PublisherQueue {
 
     private static let suffix = ".outcomes"
 
-    /// The publisher in a queue's name; `nil` if the name has another form.
+    /// Returns the publisher in a queue name of the form `PUBLISHER.outcomes`; nil for any other name.
     package static func owner(of queue: String) -> String? {
         queue.hasSuffix(suffix) ? String(queue.dropLast(suffix.count)) : nil
     }

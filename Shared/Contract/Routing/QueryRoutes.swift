@@ -1,4 +1,4 @@
-/// The section of ``RouteTable`` for the queries that other programs send.
+/// The section of ``RouteTable`` for the queries that external programs send.
 package struct QueryRoutes: Sendable {
     package let queryBooking = TypedRoute(
         .query, RoutingKey.queryBooking, BookingQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,

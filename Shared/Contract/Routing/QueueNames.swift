@@ -1,77 +1,80 @@
-/// The queues of the services, by name. ``RouteTable`` says which messages each gets.
+/// The names of the services' queues. A name begins with the service that consumes the queue.
 public enum QueueName {
-    /// `booking.request` and `booking.cancel`, for booking-intake. They share a queue, so that a cancellation never
-    /// overtakes its request.
+    /// The queue for `booking.request` and `booking.cancel`. They share a queue, so that a cancellation never overtakes
+    /// its request.
     public static let requests = "booking-intake.requests"
-    /// `booking.priced`, for booking-intake.
+    /// The queue in which booking-intake receives `booking.priced`.
     public static let prices = "booking-intake.priced"
-    /// `booking.record`, for booking-intake.
+    /// The queue for `booking.record`.
     public static let records = "booking-intake.records"
-    /// `booking.group` and `booking.group_cancel`, for booking-intake. They share a queue as requests and cancellations
-    /// do.
+    /// The queue for `booking.group` and `booking.group_cancel`. They share a queue, so that a cancellation never
+    /// overtakes its group.
     public static let groups = "booking-intake.groups"
-    /// `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
+    /// The queue for `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
     public static let holds = "booking-intake.holds"
-    /// `destination.set` and `flight.schedule`, for booking-intake.
+    /// The queue for `destination.set` and `flight.schedule`.
     public static let changes = "booking-intake.changes"
-    /// Queries that the database answers, and `query.quote`, for its fare.
+    /// The queue for simple database queries, such as `query.booking`, and for `query.quote`, which needs the stored
+    /// fare.
     public static let intakeQueries = "booking-intake.queries"
-    /// `query.bookings` and `query.flights`, for booking-intake.
+    /// The queue for `query.bookings` and `query.flights`.
     public static let lists = "booking-intake.lists"
-    /// For booking-intake: commands about confirmed bookings and their flights, and everything that publishers send by
-    /// keys with their name.
+    /// The queue for the commands about confirmed bookings and their flights, including the cancellations with a
+    /// publisher name in the routing key.
     public static let aftersales = "booking-intake.aftersales"
-    /// Queries of the same kind.
+    /// The queue for the queries about confirmed bookings and their flights, such as `query.trip`.
     public static let aftersalesQueries = "booking-intake.aftersales-queries"
-    /// `query.find` and `query.history`, for booking-intake.
+    /// The queue for `query.find`, `query.history`, `query.sales` and `query.revenue`.
     public static let searches = "booking-intake.searches"
-    /// `booking.resend` and `mail.reported`, for booking-intake.
+    /// The queue for `booking.resend` and `mail.reported`.
     public static let mails = "booking-intake.mails"
-    /// `event.refused`, for booking-intake.
+    /// The queue for `event.refused`.
     package static let refusedEvents = "booking-intake.refused"
-    /// `figures.replay`, for booking-intake.
+    /// The queue for `figures.replay`, which requests a rebuild of the statistics.
     public static let replays = "booking-intake.replays"
-    /// `booking.accepted`, for pricing.
+    /// The queue in which pricing receives `booking.accepted`.
     public static let accepted = "pricing.accepted"
-    /// Quotes with their fare, for pricing.
+    /// The queue for `quote.fared`.
     public static let quotes = "pricing.quotes"
-    /// Outcomes, for candy-accounting.
+    /// The queue in which candy-accounting receives confirmed, backfilled and replayed bookings.
     public static let candies = "candy-accounting.confirmed"
-    /// `figures.settled`, for candy-accounting.
+    /// The queue in which candy-accounting receives `figures.settled`.
     public static let settled = "candy-accounting.checkpoints"
-    /// Outcomes and candies, for stats.
+    /// The queue in which stats receives outcomes and candies.
     public static let figures = "stats.settled"
-    /// `query.report`, for stats.
+    /// The queue for `query.report` without a publisher name in the routing key.
     public static let reports = "stats.queries"
-    /// `query.forecast`, `query.advice` and publishers' `query.report`, for stats.
+    /// The queue for `query.forecast`, `query.advice`, and `query.report` with a publisher name in the routing key.
     public static let forecasts = "stats.forecasts"
-    /// `figures.settled` and `figures.checkpoint`, for stats.
+    /// The queue in which stats receives `figures.settled` and `figures.checkpoint`.
     public static let checkpoints = "stats.checkpoints"
-    /// Outcomes, for notifier.
+    /// The queue in which notifier receives outcomes and `customer.registered`.
     public static let notifications = "notifier.settled"
-    /// `booking.changed`, for notifier.
+    /// The queue in which notifier receives `booking.changed`.
     public static let changedBookings = "notifier.changed"
-    /// `mail.requested`, for notifier.
+    /// The queue for `mail.requested`.
     public static let resends = "notifier.resends"
-    /// The mails that notifier sends first. They share the queue of ``resends``, which notifier 0.4 also consumes.
+    /// The queue for the mails that notifier sends first. It is the same queue as ``resends``, because notifier 0.4
+    /// also consumes that queue.
     package static let urgentMails = resends
-    /// The welcome mails, which notifier sends last.
+    /// The queue for the welcome mails, which notifier sends last.
     package static let welcomes = "notifier.welcomes"
-    /// `query.ask`, for assistant.
+    /// The queue for `query.ask`.
     public static let questions = "assistant.questions"
-    /// Messages that could not be processed, for dead-letter.
+    /// The queue in which the service dead-letter receives the messages that could not be processed.
     public static let deadLetters = "dead-letters"
-    /// A stream that holds the name of the stream in which dead letters are stored. That name is this one with a
-    /// suffix.
+    /// A stream that holds the name of the current storage stream for dead letters. A storage stream's name is this
+    /// name with a suffix.
     public static let deadLetterStore = "dead-letter.store"
-    /// Queries and commands about dead letters, for dead-letter.
+    /// The queue for the queries and commands about dead letters.
     public static let letterOperations = "dead-letter.operations"
-    /// The next step of each running replay, for dead-letter.
+    /// The queue whose messages trigger the next step of each running replay.
     public static let letterReplays = "dead-letter.replays"
 
-    /// The queue in which a service is asked how it is.
+    /// Returns the queue for a service's health queries.
     package static func health(of service: HealthReporter) -> String { service.rawValue + ".health" }
 
-    /// The queue for messages that have returned too often from a queue's consumers.
+    /// Returns the name of the quarantine queue for `queue`. It receives the messages that were redelivered so often
+    /// that they may be crashing their consumer.
     public static func quarantine(of queue: String) -> String { queue + ".quarantine" }
 }

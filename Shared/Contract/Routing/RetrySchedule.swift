@@ -4,7 +4,7 @@
 /// shared queue a short delay would wait behind a long one.
 package struct RetrySchedule: Sendable {
     package struct Delay: Sendable {
-        /// The name of its exchange and queue, such as `retry.5s`.
+        /// The name of the delay's exchange and queue, such as `retry.5s`.
         package let name: String
         /// The delay in milliseconds.
         package let milliseconds: Int

@@ -1,23 +1,24 @@
-/// Where a kind of message goes, and who may send it. ``RouteTable`` lists them all.
+/// Describes one kind of message: its routing key, queues, permitted senders and documentation. ``RouteTable`` lists
+/// all routes.
 package struct Route: Sendable {
     package enum Kind: String, Sendable {
-        /// It changes something. If it fails it is retried, and ends as a dead letter.
+        /// Changes state. A command that fails is retried, and finally becomes a dead letter.
         case command
-        /// It changes nothing and is answered on `reply_to`. If it fails, the sender asks again.
+        /// Changes nothing, and gets a reply at `reply_to`. If a query fails, the sender repeats it.
         case query
-        /// It reports what has happened. Our services get it in bundles.
+        /// Reports what has happened. Caramelo's services receive events in bundles.
         case event
     }
 
-    /// A user of the broker that is not one of our services.
+    /// A kind of broker user that is not one of Caramelo's services.
     package enum Sender: String, Sendable, CaseIterable {
-        /// A user that `helm/publishers` has made.
+        /// A user that `helm/publishers` has created.
         case publisher
         case upstream
         case `operator`
     }
 
-    /// The form `KEY.PUBLISHER` of a key, which is about that publisher's bookings only.
+    /// The routing key's variant `KEY.PUBLISHER`, which restricts the message to that publisher's bookings.
     package struct Named: Sendable {
         package let queue: String
         package let senders: [Sender]
@@ -42,14 +43,14 @@ package struct Route: Sendable {
 
     package let key: String
     package let kind: Kind
-    /// The type that handlers get.
+    /// The type that the route's handler receives.
     package let type: any Sendable.Type
     package let queues: [String]
-    /// Who may send ``key``. Empty for messages between our services.
+    /// The users that may publish with ``key``; empty for events and for the messages between services.
     package let senders: [Sender]
     package let named: Named?
     package let documentation: Documentation
-    /// What is wrong with a body; empty if it is valid.
+    /// Validates a body, and returns its problems; empty if the body is valid.
     package let problems: @Sendable ([UInt8]) -> [Problem]
 
     /// Whether only Caramelo's own programs use the message, so that it may change in any release.
@@ -62,15 +63,17 @@ extension [Route.Sender] {
     static let publisherAndOperator: Self = [.publisher, .operator]
 }
 
-/// A route with the reader of its message, so that the compiler checks the type of its handler.
+/// A route together with the parser of its message, so that the compiler checks the type of the route's handler.
 ///
-/// It is a class because the compiler would otherwise generate code that copies every field of every route with the table.
+/// It is a class because, for a struct, the compiler would generate code that copies every field of every route in the
+/// table.
 package final class TypedRoute<Message: Sendable>: Sendable {
     package let route: Route
     package let read: @Sendable ([UInt8]) throws(CommandError) -> Message
 
-    /// - Parameter read: throws ``CommandError`` or ``Unreadable``.
-    /// - Parameter problems: those that `read` returns with the message instead of throwing them.
+    /// - Parameters:
+    ///   - read: parses a body, and throws ``CommandError`` or ``Unreadable``.
+    ///   - problems: extracts the problems from a message, if `read` returns invalid messages instead of throwing.
     init(
         _ kind: Route.Kind, _ key: String, _ read: @escaping @Sendable ([UInt8]) throws -> Message,
         to queues: String...,
@@ -97,7 +100,7 @@ package final class TypedRoute<Message: Sendable>: Sendable {
     }
 }
 
-/// A ``TypedRoute`` of any message.
+/// A ``TypedRoute`` whose message type is erased.
 protocol AnyTypedRoute {
     var route: Route { get }
 }

@@ -1,7 +1,8 @@
 extension RouteTable {
     private static let byKey = Dictionary(uniqueKeysWithValues: all.map { ($0.key, $0) })
 
-    /// The route of a key, and the publisher that the key names, if it has that form.
+    /// Returns the route of a routing key; nil for an unknown key. For a key of the form `KEY.PUBLISHER`, it also
+    /// returns the publisher.
     package static func find(_ key: String) -> (route: Route, publisher: String?)? {
         if let route = byKey[key] { return (route, nil) }
         for route in all where route.named != nil {
@@ -10,7 +11,7 @@ extension RouteTable {
         return nil
     }
 
-    /// The bindings by which the queues get their messages.
+    /// The bindings that deliver each route's messages to its queues.
     static var bindings: [Topology.Binding] {
         all.flatMap { route in
             let (exchange, key) =

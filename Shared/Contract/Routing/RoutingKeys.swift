@@ -1,151 +1,152 @@
-/// Routing keys, which are also the `type` of the messages.
+/// The routing keys of all messages. Each key is also the AMQP `type` of its message.
 public enum RoutingKey {
-    /// Command: book (``BookingRequest``).
+    /// The command that books one passenger (``BookingRequest``).
     public static let bookingRequest = "booking.request"
-    /// Command: cancel a booking (``BookingCancel``).
+    /// The command that cancels a booking (``BookingCancel``).
     public static let bookingCancel = "booking.cancel"
-    /// Command: backfill a booking that another system has confirmed (``BookingRecord``).
+    /// The command that backfills a booking from another system (``BookingRecord``).
     public static let bookingRecord = "booking.record"
-    /// Command: book all requests of a group, or none (``BookingGroup``).
+    /// The command that books all requests of a group, or none (``BookingGroup``).
     public static let bookingGroup = "booking.group"
-    /// Command: cancel all bookings of a group (``GroupCancel``).
+    /// The command that cancels all bookings of a group (``GroupCancel``).
     public static let bookingGroupCancel = "booking.group_cancel"
-    /// Command: register or change a destination (``DestinationSet``).
+    /// The command that registers or changes a destination (``DestinationSet``).
     public static let destinationSet = "destination.set"
-    /// Command: register or change a flight (``FlightSchedule``).
+    /// The command that registers or changes a flight (``FlightSchedule``).
     public static let flightSchedule = "flight.schedule"
 
-    /// Command: correct a confirmed booking (``BookingChange``).
+    /// The command that corrects a confirmed booking (``BookingChange``).
     public static let bookingChange = "booking.change"
-    /// Command: keep what a passenger writes (``BookingComment``).
+    /// The command that stores a passenger's comment (``BookingComment``).
     public static let bookingComment = "booking.comment"
-    /// Command: end a flight (``FlightCancel``).
+    /// The command that cancels a flight (``FlightCancel``).
     public static let flightCancel = "flight.cancel"
-    /// Command: erase a person's data from their bookings (``CustomerForget``).
+    /// The command that erases a person's data (``CustomerForget``).
     public static let customerForget = "customer.forget"
-    /// Command: mail a booking as it is now (``BookingResend``).
+    /// The command that mails a booking's current state (``BookingResend``).
     public static let bookingResend = "booking.resend"
-    /// Command: hold seats and fares while a customer pays (``SeatHold``).
+    /// The command that holds seats and fares while a customer pays (``SeatHold``).
     public static let seatsHold = "seats.hold"
-    /// Command: release the unused seats of a hold (``SeatRelease``).
+    /// The command that releases the unused seats of a hold (``SeatRelease``).
     public static let seatsRelease = "seats.release"
-    /// Command: change several bookings of a trip (``TripChange``).
+    /// The command that changes several bookings of a trip (``TripChange``).
     public static let tripChange = "trip.change"
-    /// Command: cancel several bookings of a trip (``TripCancel``).
+    /// The command that cancels several bookings of a trip (``TripCancel``).
     public static let tripCancel = "trip.cancel"
-    /// Command: replace bookings of a trip with new bookings (``TripExchange``).
+    /// The command that replaces bookings of a trip with new bookings (``TripExchange``).
     public static let tripExchange = "trip.exchange"
 
-    /// Query: all bookings of a trip (``TripQuery``).
+    /// The query for all bookings of a trip (``TripQuery``).
     public static let queryTrip = "query.trip"
-    /// Query: the ledger of sales and refunds (``SalesQuery``).
+    /// The query for the ledger of sales and refunds (``SalesQuery``).
     public static let querySales = "query.sales"
-    /// Query: the sums of the ledger for each route (``RevenueQuery``).
+    /// The query for the ledger's sums by route (``RevenueQuery``).
     package static let queryRevenue = "query.revenue"
-    /// Query: bookings by number, id, address or name (``FindQuery``).
+    /// The search for bookings by number, id, e-mail address or name (``FindQuery``).
     public static let queryFind = "query.find"
-    /// Query: what has happened to a booking (``HistoryQuery``).
+    /// The query for a booking's history (``HistoryQuery``).
     public static let queryHistory = "query.history"
-    /// Query: who has a seat on a flight (``PassengersQuery``).
+    /// The query for a flight's passengers (``PassengersQuery``).
     public static let queryPassengers = "query.passengers"
-    /// Query: who has changed a fare or a flight (``ChangesQuery``).
+    /// The query for the audit log of a destination or a flight (``ChangesQuery``).
     public static let queryChanges = "query.changes"
-    /// Query: what passengers write (``CommentsQuery``).
+    /// The query for passengers' comments (``CommentsQuery``).
     public static let queryComments = "query.comments"
-    /// Query: the statistics of the comments for a report (``ReportQuery``).
+    /// The internal query for the comment statistics of a report (``ReportQuery``).
     public static let queryOpinions = "query.opinions"
-    /// Query: one booking (``BookingQuery``).
+    /// The query for one booking (``BookingQuery``).
     public static let queryBooking = "query.booking"
-    /// Query: a list of bookings (``BookingsQuery``).
+    /// The query for a list of bookings (``BookingsQuery``).
     public static let queryBookings = "query.bookings"
-    /// Query: one destination (``DestinationQuery``).
+    /// The query for one destination (``DestinationQuery``).
     public static let queryDestination = "query.destination"
-    /// Query: every destination (``DestinationsQuery``).
+    /// The query for all destinations (``DestinationsQuery``).
     public static let queryDestinations = "query.destinations"
-    /// Query: one flight (``FlightQuery``).
+    /// The query for one flight (``FlightQuery``).
     public static let queryFlight = "query.flight"
-    /// Query: a list of flights (``FlightsQuery``).
+    /// The search for flights (``FlightsQuery``).
     public static let queryFlights = "query.flights"
-    /// Query: what a booking would cost (``QuoteRequest``).
+    /// The query for the price of a booking (``QuoteRequest``).
     public static let queryQuote = "query.quote"
-    /// Query: the statistics (``ReportQuery``).
+    /// The query for the statistics (``ReportQuery``).
     public static let queryReport = "query.report"
-    /// Query: the bookings that are expected (``ForecastQuery``).
+    /// The query for a forecast of bookings (``ForecastQuery``).
     public static let queryForecast = "query.forecast"
-    /// Query: candies to buy, and fares to change (``AdviceQuery``).
+    /// The query for recommendations on candy purchases and fares (``AdviceQuery``).
     public static let queryAdvice = "query.advice"
-    /// Query: a question in somebody's own words (``AskQuery``).
+    /// The query that sends a question in plain language to the assistant (``AskQuery``).
     public static let queryAsk = "query.ask"
-    /// Query: one customer (``CustomerQuery``).
+    /// The query for a customer's loyalty points (``CustomerQuery``).
     public static let queryCustomer = "query.customer"
-    /// Query: which rows look like bookings that are there already (``AlikeQuery``).
+    /// The internal query for stored bookings that resemble the rows of an import (``AlikeQuery``).
     public static let queryAlike = "query.alike"
-    /// Query: how much is settled (``SettledQuery``).
+    /// The internal query for the counts and checksums of the stored outcomes (``SettledQuery``).
     public static let querySettled = "query.settled"
 
-    /// Event: a request is stored and pending (``BookingAccepted``).
+    /// The event for a request that is stored and pending (``BookingAccepted``).
     public static let bookingAccepted = "booking.accepted"
-    /// Event: an accepted request has its price (``BookingPriced``).
+    /// The event for an accepted request that has been priced (``BookingPriced``).
     public static let bookingPriced = "booking.priced"
-    /// Event: a booking's final outcome (``BookingOutcome``).
+    /// The event for a confirmed booking (``BookingOutcome``).
     public static let bookingConfirmed = "booking.confirmed"
-    /// Event: a booking's final outcome (``BookingOutcome``).
+    /// The event for a rejected request (``BookingOutcome``).
     public static let bookingRejected = "booking.rejected"
-    /// Event: a confirmed booking is cancelled (``BookingOutcome``).
+    /// The event for the cancellation of a confirmed booking (``BookingOutcome``).
     public static let bookingCancelled = "booking.cancelled"
-    /// Event: a confirmed booking has changed (``BookingChanged``).
+    /// The event for a change to a confirmed booking (``BookingChanged``).
     public static let bookingChanged = "booking.changed"
-    /// Event: a booking was backfilled by `booking.record`, or such a booking was cancelled (``BookingOutcome``).
-    /// Customers are not notified.
+    /// The event for a backfilled booking, or for its cancellation (``BookingOutcome``). Customers are not notified.
     public static let bookingRecorded = "booking.recorded"
-    /// Event: the candies of a confirmed booking (``CandyAccounted``).
+    /// The event for the candies of a confirmed booking (``CandyAccounted``).
     public static let candyAccounted = "candy.accounted"
-    /// Event: the points of a confirmed booking (``LoyaltyAwarded``).
+    /// The event for the loyalty points of a confirmed booking (``LoyaltyAwarded``).
     public static let loyaltyAwarded = "loyalty.awarded"
-    /// Event: a dead letter has a kind of error that no open letter has (``LetterGroupOpened``).
+    /// The event for a dead letter with a kind of error that no unresolved dead letter has (``LetterGroupOpened``).
     public static let letterGroupOpened = "dead-letter.group.opened"
-    /// Event: an e-mail address has its first confirmed booking (``CustomerRegistered``).
+    /// The event for the first confirmed booking of an e-mail address (``CustomerRegistered``).
     public static let customerRegistered = "customer.registered"
 
-    /// From booking-intake to stats and candy-accounting: the number of settled bookings (``FiguresCheckpoint``).
+    /// The internal message with which booking-intake sends a checkpoint to stats and candy-accounting
+    /// (``FiguresCheckpoint``).
     public static let figuresSettled = "figures.settled"
-    /// From candy-accounting to stats: the same, with the number of bookings that get candies.
+    /// The internal message with which candy-accounting forwards a checkpoint to stats, with the age limit for candies
+    /// added (``FiguresCheckpoint``).
     public static let figuresCheckpoint = "figures.checkpoint"
-    /// From stats to booking-intake: what to replay (``RebuildRequest``).
+    /// The internal message with which stats asks booking-intake to republish outcomes (``RebuildRequest``).
     public static let figuresReplay = "figures.replay"
-    /// From booking-intake to stats and candy-accounting: bookings once more (``RebuildBookings``).
+    /// The internal message with which booking-intake republishes outcomes for a rebuild (``RebuildBookings``).
     public static let bookingReplayed = "booking.replayed"
-    /// From candy-accounting to stats: candies once more (``RebuildCandies``).
+    /// The internal message with which candy-accounting republishes candies for a rebuild (``RebuildCandies``).
     public static let candyReplayed = "candy.replayed"
-    /// From booking-intake to dead-letter: which letters have an address (``CustomerForgotten``)?
+    /// The internal message with which booking-intake reports an erasure to dead-letter (``CustomerForgotten``).
     public static let customerForgotten = "customer.forgotten"
-    /// From booking-intake to notifier: mail a booking again (``MailRequest``).
+    /// The internal message with which booking-intake asks notifier to send a booking's mail again.
     public static let mailRequested = "mail.requested"
-    /// From notifier to booking-intake: mails were sent or refused (``MailReports``).
+    /// The internal message with which notifier reports delivery results to booking-intake.
     public static let mailReported = "mail.reported"
-    /// From any service to booking-intake: a listener's queue has refused an event (``RefusedEvent``).
+    /// The internal message with which a service hands a refused event to booking-intake (``RefusedEvent``).
     package static let eventRefused = "event.refused"
-    /// From booking-intake to pricing: a quote with its destination's fare and taxes (``QuoteFared``).
+    /// The internal message with which booking-intake forwards a quote query to pricing (``QuoteFared``).
     public static let quoteFared = "quote.fared"
 }
 
 extension RoutingKey {
-    /// The key with which a publisher queries only its own bookings.
+    /// Returns `KEY.PUBLISHER`, the form of a command's or query's key that restricts it to one publisher's bookings.
     public static func own(_ query: String, of publisher: String) -> String { "\(query).\(publisher)" }
 
-    /// The publisher that a query by ``own(_:of:)`` is about; nil for any other key.
+    /// Returns the publisher in a key that ``own(_:of:)`` has built from `query`; nil for any other key.
     public static func publisher(in key: String, query: String) -> String? {
         guard key.hasPrefix(query), key.utf8.dropFirst(query.utf8.count).first == UInt8(ascii: ".") else { return nil }
         return String(key.utf8.dropFirst(query.utf8.count + 1))
     }
 
-    /// Whether publishers' users send a command or query by ``own(_:of:)``.
+    /// Whether `key` is a plain routing key that also has the form `KEY.PUBLISHER`.
     package static func hasPublisherForm(_ key: String) -> Bool {
         RouteTable.find(key).map { $0.route.named != nil && $0.publisher == nil } ?? false
     }
 
-    /// Splits the key of a command or of `query.booking` into the plain key and the publisher's name. Other keys stay
-    /// whole.
+    /// Splits the key of a command or of `query.booking` into the plain key and the publisher's name, which is nil for
+    /// a plain key. Any other key is returned unchanged.
     public static func split(_ key: String) -> (key: String, publisher: String?) {
         guard let (route, publisher) = RouteTable.find(key), route.kind == .command || route.key == queryBooking else {
             return (key, nil)
@@ -153,32 +154,36 @@ extension RoutingKey {
         return (route.key, publisher)
     }
 
-    /// Whether a binding key matches a routing key. The binding may have one `*`, at its end.
+    /// Returns whether a binding key matches a routing key. The only supported wildcard is a final `*`.
     public static func binding(_ binding: String, matches key: String) -> Bool {
         guard binding.hasSuffix(".*") else { return binding == key }
         let rest = key.utf8.dropFirst(binding.utf8.count - 1)
         return key.hasPrefix(binding.dropLast()) && !rest.contains(UInt8(ascii: "."))
     }
 
-    /// The second routing key of outcomes on `event_bundles`, which forwards them to `booking_outcomes`. It is matched
-    /// there too. The `/` keeps it from being a publisher's name, so no publisher may bind it to get everybody's
-    /// outcomes.
+    /// An additional (BCC) routing key of outcomes, by which the exchange `event_bundles` forwards them to
+    /// `booking_outcomes`.
+    ///
+    /// The broker also matches this key against the bindings of `booking_outcomes`. A publisher's name cannot contain
+    /// `/`, so no publisher is permitted to bind this key and receive the outcomes of all publishers.
     public static let forPublishers = "for/publishers"
 }
 
-/// The exchanges (contract, "Broker").
+/// The names of the AMQP exchanges.
 public enum Exchange {
-    /// Topic: commands, queries and events, by routing key.
+    /// The topic exchange to which commands and queries are published. It also carries events.
     public static let bookings = "bookings"
-    /// Fanout: every final outcome and cancellation.
+    /// The fanout exchange with the confirmations, rejections, cancellations and changes of all publishers' bookings.
     public static let bookingNotifications = "booking_notifications"
-    /// Topic: the same by publisher and status, such as `shop-7.confirmed`.
+    /// The topic exchange with the same events as ``bookingNotifications``, keyed by publisher and event, such as
+    /// `shop-7.confirmed`.
     public static let bookingOutcomes = "booking_outcomes"
-    /// Topic: events for our own services, in bundles, by ``RoutingKey/bundled(_:)``.
+    /// The topic exchange on which Caramelo's services receive events, with the keys of ``RoutingKey/bundled(_:)``.
     public static let eventBundles = "event_bundles"
-    /// Fanout: `customer.registered`.
+    /// The fanout exchange for `customer.registered`.
     public static let customerEvents = "customer_events"
-    /// Topic: messages that could not be processed. The routing key is the queue they came from.
+    /// The topic exchange for the messages that could not be processed. The routing key is the name of the queue in
+    /// which the message failed.
     public static let deadLetters = "dead-letters"
     /// The exchange for commands, queries and events, under a name that the generic runtime can use.
     @usableFromInline package static let main = bookings

@@ -1,7 +1,7 @@
 /// A queue that a service consumes. ``Topology`` declares these queues, and ``RouteTable`` determines their bindings.
 package struct ServiceQueue: Sendable {
     package enum Kind: String, Sendable {
-        /// Loses no message, not even a message that crashes the consumer. The queue has a quarantine queue.
+        /// Loses no message. A message that may crash its consumer moves to the queue's quarantine queue.
         case guarded
         /// Keeps its messages, but has no quarantine queue.
         case unguarded

@@ -1,47 +1,47 @@
-/// The exchanges, queues and bindings of all services.
+/// The exchanges, queues and bindings that the services need on the broker.
 public struct Topology: Sendable {
-    /// An exchange: its name and type.
+    /// The declaration of an exchange.
     public struct DeclaredExchange: Sendable {
-        /// Its name.
+        /// The exchange's name, such as `bookings` or `retry.5s`.
         public let name: String
-        /// `topic` or `fanout`.
+        /// The AMQP exchange type, `topic` or `fanout`.
         public let type: String
     }
-    /// A queue: its name and declaration arguments.
+    /// The declaration of a queue.
     public struct DeclaredQueue: Sendable {
-        /// Its name.
+        /// The queue's name, such as `booking-intake.requests`.
         public let name: String
-        /// The arguments that it is declared with.
+        /// The arguments of `queue.declare`, such as `x-queue-type`.
         public let arguments: [String: QueueArgument]
     }
     /// A binding: messages published to `exchange` with a key that matches `routingKey` reach `destination`.
     public struct Binding: Sendable {
-        /// The exchange's name.
+        /// The name of the source exchange.
         public let exchange: String
-        /// The name of a queue, or of another exchange.
+        /// The name of the destination queue, or of the destination exchange if ``isToExchange`` is true.
         public let destination: String
-        /// A routing key; `*` stands for one word and `#` for any number.
+        /// The binding key, in which `*` matches one word, and `#` any number of words.
         public let routingKey: String
         /// Whether the destination is an exchange.
         public var isToExchange = false
     }
 
-    /// Exchanges, to be declared first.
+    /// The exchanges, which must be declared before the bindings.
     public let exchanges: [DeclaredExchange]
-    /// Queues, to be declared next.
+    /// The queues, which must be declared before the bindings.
     public let queues: [DeclaredQueue]
     private let queueNames: Set<String>
-    /// Bindings, to be declared last.
+    /// The bindings, which must be declared last.
     public let bindings: [Binding]
 
     /// Whether an operator declares the topology, and the services only check that it exists.
     public let isOperators: Bool
 
-    /// Milliseconds that a query waits to be answered.
+    /// The time in milliseconds after which the broker drops a query that is still in its queue.
     public static let queryTimeToLive = 30_000
 
     /// - Parameters:
-    ///   - retrySchedule: each of its delays is a queue.
+    ///   - retrySchedule: each of its delays gets an exchange and a queue.
     ///   - isOperators: whether an operator declares the topology instead of the services.
     package init(retrySchedule: RetrySchedule, isOperators: Bool = false) {
         self.isOperators = isOperators
@@ -75,7 +75,8 @@ public struct Topology: Sendable {
             DeclaredQueue(name: $0, arguments: quorum.merging(["x-message-ttl": .int(queryTimeToLive)]) { $1 })
         }
 
-    /// notifier 0.4 does not consume the queue of welcome mails. After an hour they return to a queue that it consumes.
+    /// notifier 0.4 does not consume the queue of welcome mails. So that a rollback loses none, the broker moves them
+    /// to `notifier.settled` after an hour.
     private static let welcomeArguments = forwarding(after: 3_600_000)
         .merging(["x-dead-letter-routing-key": .text(QueueName.notifications)]) { $1 }
 
@@ -83,8 +84,8 @@ public struct Topology: Sendable {
         DeclaredQueue(name: delay.name, arguments: forwarding(after: delay.milliseconds))
     }
 
-    /// The arguments of a queue from which the broker moves expired messages to the queue named by their routing key.
-    /// The at-least-once strategy loses nothing on the way; it needs `reject-publish`.
+    /// Returns the arguments of a queue whose expired messages the broker moves to the queue that their routing key
+    /// names. The at-least-once strategy loses no message during that move, and requires `reject-publish`.
     private static func forwarding(after milliseconds: Int) -> [String: QueueArgument] {
         quorum.merging([
             "x-message-ttl": .int(milliseconds),
@@ -110,42 +111,43 @@ public struct Topology: Sendable {
             Binding(exchange: Exchange.eventBundles, destination: $0, routingKey: "")
         }
 
-    /// Whether a queue receives events in bundles.
+    /// Returns whether a queue is bound to `event_bundles`, and so can receive a ``Bundle``.
     public static func isBundled(_ queue: String) -> Bool {
         serviceBindings.contains { $0.exchange == Exchange.eventBundles && $0.destination == queue }
     }
 
-    /// Whether the messages of a queue expire, and are neither retried nor made dead letters.
+    /// Whether a queue's messages expire instead of being retried or dead-lettered.
     package static func isForQueries(_ queue: String) -> Bool { queryQueues.contains { $0.name == queue } }
 
-    /// Whether other systems wait for the events of an exchange, so that these are published first.
+    /// Whether external systems wait for the events of an exchange. Such events are published first.
     package static func isAwaited(exchange: String) -> Bool { exchange == Exchange.bookingNotifications }
 
-    /// Whether a queue has a quarantine, and its dead letters can be replayed. The queue of dead letters has none,
-    /// because there is nowhere else for them to go.
+    /// Returns whether a queue has a quarantine queue, and its dead letters can be replayed. The queue `dead-letters`
+    /// has no quarantine, because its messages could not be dead-lettered again.
     public static func isGuarded(_ queue: String) -> Bool { guardedQueues.contains(queue) }
 
-    /// Whether services handle messages of a queue, quarantines included.
+    /// Returns whether a queue belongs to a service and is not a query queue or a retry queue. Quarantine queues are
+    /// included.
     public static func isWorked(_ queue: String) -> Bool { workQueues.contains { $0.name == queue } }
 
-    /// The exchange by which a queue gets messages with a routing key; `nil` if it is not bound for it.
+    /// Returns the exchange that delivers messages with this routing key to a queue; nil if no binding matches.
     public static func source(of queue: String, routingKey: String) -> String? {
         serviceBindings.first { $0.destination == queue && RoutingKey.binding($0.routingKey, matches: routingKey) }?
             .exchange
     }
 
-    /// Whether `name` is a queue of ours.
+    /// Returns whether a queue belongs to this topology, or is a stream that stores dead letters.
     public func owns(queue name: String) -> Bool {
         // The streams that store dead letters get their names at run time.
         queueNames.contains(name) || name.hasPrefix(QueueName.deadLetterStore + ".")
     }
 }
 
-/// An argument of a queue's declaration.
+/// The value of an argument in a queue's declaration.
 public enum QueueArgument: Sendable, Equatable, CustomStringConvertible {
-    /// A number.
+    /// An integer value, as for `x-message-ttl`.
     case int(Int)
-    /// Text.
+    /// A string value, as for `x-queue-type`.
     case text(String)
 
     /// The value as the broker's tools show it.

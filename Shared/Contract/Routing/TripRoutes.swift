@@ -1,4 +1,4 @@
-/// The section of ``RouteTable`` for the trips after their sale, and for the ledger.
+/// The section of ``RouteTable`` for the messages that manage a booked trip, and for the ledger.
 package struct TripRoutes: Sendable {
     package let tripChange = TypedRoute(
         .command, RoutingKey.tripChange, TripChange.read, to: QueueName.aftersales, from: .upstreamAndOperator,

@@ -1,6 +1,6 @@
-/// The rule for e-mail addresses to which mail can be sent. `booking.request` accepts more: see `Rules.email`.
+/// Checks whether mail can be sent to an e-mail address. `booking.request` has a looser rule: see `Rules.email`.
 package enum AddressSyntax {
-    /// Ends the sentence "must be …".
+    /// A description of a valid address, which completes the sentence "must be …".
     package static let expectation = "one e-mail address and nothing else"
 
     /// Whether SMTP commands and mail headers can carry the address without quoting.
@@ -31,13 +31,14 @@ package enum AddressSyntax {
         }
     }
 
-    /// RFC 5322's atext, the dot, and RFC 6532's additions.
+    /// Whether a character is RFC 5322's atext, a dot, or a visible non-ASCII character (RFC 6532).
     private static func isAllowedInLocalPart(_ scalar: Unicode.Scalar) -> Bool {
         scalar.isASCII ? isAlphanumeric(Character(scalar), or: ".!#$%&'*+-/=?^_`{|}~") : isVisible(scalar)
     }
 
     private static func isAlphanumeric(_ character: Character, or others: String) -> Bool {
-        // A letter of some scripts forms one character with whatever follows it.
+        // In some scripts, a letter forms one `Character` with whatever follows it, which could hide an ASCII
+        // delimiter.
         guard !character.unicodeScalars.dropFirst().contains(where: \.isASCII) else { return false }
         return character.isLetter || character.isNumber || others.contains(character)
     }

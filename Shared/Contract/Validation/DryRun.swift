@@ -1,12 +1,13 @@
-/// The rule for dry runs: `preview` and `dry_run` are one field, and a command that sets it never takes effect.
+/// Reads the flag that requests a dry run. A command with this flag must never take effect.
 ///
-/// Unlike other fields, every member with either name counts, in any spelling. If they disagree, true wins.
+/// `preview` and `dry_run` are two names of the flag. Unlike for other fields, every member with either name counts, in
+/// any spelling. If the members disagree, true wins.
 enum DryRun {
     private static let foldedNames = ["preview", "dry_run"].map(Spellings.folded)
 
     static func isName(_ name: String) -> Bool { foldedNames.contains(Spellings.folded(name)) }
 
-    /// Reads the field of a command that has a preview; nil if the field is absent or null.
+    /// Reads the flag of a command that supports dry runs; nil if the flag is absent or null.
     static func read(_ fields: inout Fields) -> Bool? {
         var result: Bool?
         for (name, value) in members(of: fields.object) where !value.isNull {
@@ -19,10 +20,10 @@ enum DryRun {
         return result
     }
 
-    /// The problems of a command that asks for a dry run but has no preview; empty for any other command.
+    /// Returns a problem for each member that requests a dry run from a command that does not support dry runs.
     /// - Parameter ignored: the command's ``UnknownFields``.
     static func problems(in body: [UInt8], ignored: [String]) -> [Problem] {
-        // This check saves parsing most bodies again.
+        // Checking the ignored names first avoids parsing most bodies again.
         let mayRequestDryRun = ignored.contains { isName($0.split(separator: "]").last.map(String.init) ?? "") }
         guard mayRequestDryRun, let object = try? JSON.parse(body) else { return [] }
         var found = members(of: object)
@@ -46,7 +47,7 @@ enum DryRun {
         }
     }
 
-    /// Whether a value can't be meant as true. Publishers without booleans send `0`, `""` or `"false"`.
+    /// Whether a value clearly means false. Publishers without Booleans send `0`, `""` or `"false"`.
     private static func isOff(_ value: JSON.Value) -> Bool {
         let plain = value.string.flatMap { JSON.value($0.lowercased()) } ?? value
         return plain.isNull || plain.bool == false || plain.integer == 0 || plain.string == ""
@@ -54,8 +55,8 @@ enum DryRun {
 }
 
 extension Route.Kind {
-    /// The names in a body that have no effect.
-    /// - Throws: if one of these names asks for a dry run of a command.
+    /// Returns the names of the body's members that have no effect.
+    /// - Throws: if the message is a command, and one of these members requests a dry run.
     package func ignoredFields<Message>(
         in body: [UInt8], readAs message: Message, key: String
     ) throws(CommandError) -> [String] {

@@ -1,31 +1,33 @@
-/// Limits that belong to no single message.
+/// The limits and defaults that apply to all messages.
 public enum Contract {
-    /// The largest body of a message, in bytes.
+    /// The maximum size of a message body, in bytes. A larger command becomes a dead letter.
     public static let maximumBodySize = 65_536
-    /// The default currency, ISO 4217. An installation can have another: use the `currency` of a reply or event.
+    /// The ISO 4217 code of the default currency. An installation can have another currency, so use the `currency` of a
+    /// reply or event.
     public static let currency = "COP"
-    /// Bookings whose destination begins with this are tests. Only reports for that destination count them.
+    /// The prefix of test destinations. Bookings to such a destination count only in the reports for that destination.
     public static let testPrefix = "caramelo-test-"
-    /// Whether a request_id may have this character.
+    /// Returns whether a byte is allowed in a request id, group id or hold id: `A–Z a–z 0–9 . _ -`.
     public static func isOfID(_ byte: UInt8) -> Bool { Rules.isRequestIDByte(byte) }
-    /// The range of amounts in a message, in minor units. It is enough for any fare, and prices can't overflow.
+    /// The permitted range of an amount, in minor units. The limit keeps prices from overflowing.
     public static let amounts = 0...1_000_000_000_000_000
-    /// The highest booking number, and the highest position in any list. Sums of a few can't overflow, and Lua counts
-    /// them exactly.
+    /// The highest booking number, and the highest position in any list. Sums of a few such numbers cannot overflow,
+    /// and Lua's doubles represent each of them exactly.
     static let maxPosition = 1 << 52
 }
 
-/// Reads the fields of one message and collects all their problems, so that the sender learns them at once.
+/// Reads and validates the fields of one message. It collects all problems, so that a single reply can report them.
 struct Fields {
-    /// The message.
+    /// The parsed message.
     let object: JSON.Object
-    /// In the order of reading.
+    /// The problems so far, in the order in which the fields were read.
     private(set) var problems: [Problem] = []
-    /// Nil while fields are read as up to 0.3: by their exact names, and without typed values.
+    /// The alternative spellings of the field names. If this is nil, fields are read as in releases up to 0.3: only by
+    /// their exact names, and without kombu's typed values.
     private let spellings: Spellings?
-    /// How many fields were found.
+    /// The number of fields that were read and were present in the message.
     private var foundCount = 0
-    /// The lenient fields whose values can't be used.
+    /// The names of the lenient fields whose invalid values were ignored.
     private var unusable: [String] = []
 
     init(_ object: JSON.Object, _ spellings: Spellings? = nil) {
@@ -33,39 +35,40 @@ struct Fields {
         self.spellings = spellings
     }
 
-    /// Reads the fields with these names in any spelling.
+    /// Creates a reader that accepts these field names in any spelling.
     init(_ object: JSON.Object, named names: [String]) { self.init(object, Spellings(of: object, fields: names)) }
 
-    /// The fields of a command's or a query's body.
-    /// - Parameter names: the fields to read in any spelling.
+    /// Parses the body of a command or query, and returns its reader.
+    /// - Parameter names: the field names to accept in any spelling.
     static func of(_ body: [UInt8], named names: [String] = []) throws(CommandError) -> Fields {
         do { return Fields(try JSON.object(body), named: names) } catch { throw .unreadable(error) }
     }
 
-    /// Whether every member was read and is valid. Then no other spelling can change the result. It holds only if no
-    /// field was read twice.
+    /// Whether every member of the message was read and is valid. In that case, reading the message again with
+    /// alternative spellings cannot change the result. The value is correct only if no field was read twice.
     var isFullyRead: Bool { foundCount == object.members.count && problems.isEmpty && unusable.isEmpty }
 
-    /// The names that are no field, and the lenient fields that were ignored.
+    /// The names of the members that had no effect: unknown fields, and lenient fields with invalid values.
     var unknown: [String] { (spellings?.unknown ?? []) + unusable }
 
     /// A field's value as it was sent; nil if it is absent.
     subscript(field: String) -> JSON.Value? { spellings?.values[field] ?? object[field] }
 
-    /// A required field. If it is missing, null or invalid, records a problem and returns nil.
+    /// Reads a required field. If it is missing, null or invalid, records a problem and returns nil.
     mutating func required<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         guard let value = self[field] else { return missing(field, "is missing") }
         guard markFound(field) else { return nil }
         return value.isNull ? missing(field, "must not be null") : checked(value, field, rule)
     }
 
-    /// An optional field; nil if it is absent or null. If it is invalid, records a problem and returns nil.
+    /// Reads an optional field, and returns nil if it is absent or null. If it is invalid, records a problem and
+    /// returns nil.
     mutating func optional<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         guard let value = self[field], markFound(field), !value.isNull else { return nil }
         return checked(value, field, rule)
     }
 
-    /// An optional field whose invalid value is ignored like an unknown field.
+    /// Reads an optional field whose invalid value is ignored like an unknown field, instead of being a problem.
     mutating func lenient<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         let count = problems.count
         let value = optional(field, rule)
@@ -76,7 +79,7 @@ struct Fields {
     /// Whether a field has no problem so far.
     func isValid(_ field: String) -> Bool { !problems.contains { $0.field == field } }
 
-    /// The days from `from` to `to`, which must come together; nil if they are absent or invalid.
+    /// Reads the fields `from` and `to`, which must be given together. Returns nil if they are absent or invalid.
     mutating func days() -> ClosedRange<Day>? {
         let from = optional("from", Rules.day)
         let to = optional("to", Rules.day)
@@ -91,18 +94,17 @@ struct Fields {
         return nil
     }
 
-    /// Adds a problem that no rule for a single field finds.
+    /// Records a problem, such as a conflict between fields, that the rule of a single field cannot detect.
     mutating func report(_ field: String, _ problem: String, _ code: Problem.Code) {
         problems.append(Problem(field: field, problem: problem, code: code))
     }
 
-    /// Adds the problems of an element of a list, such as `requests[0]`.
+    /// Records the problems of a list element, and prefixes their field names with `element`, such as `requests[0]`.
     mutating func report(_ nested: [Problem], in element: String) {
         for problem in nested { report("\(element).\(problem.field)", problem.problem, problem.code ?? .malformed) }
     }
 
-    /// The message made of the fields.
-    /// - Throws: the problems, if there are any.
+    /// Returns `message` if no problem was recorded, and throws the problems otherwise.
     func result<Message>(_ message: Message) throws(CommandError) -> Message {
         guard problems.isEmpty else { throw .invalid(problems) }
         return message
@@ -113,7 +115,8 @@ struct Fields {
         return nil
     }
 
-    /// Counts a field as found. Returns false, and records a problem, if its spellings disagree.
+    /// Counts a field as found. If the field has several spellings with different values, records a problem and returns
+    /// false.
     private mutating func markFound(_ field: String) -> Bool {
         foundCount += 1
         guard spellings?.conflicts.contains(field) == true else { return true }
@@ -128,8 +131,8 @@ struct Fields {
         return nil
     }
 
-    /// The id without which a request can't be answered.
-    /// - Parameter names: all fields of the message.
+    /// Reads `request_id`, without which a message cannot be stored or get an outcome.
+    /// - Parameter names: the names of all fields of the message.
     static func requestID(in object: JSON.Object, among names: [String]) throws(Unreadable) -> String {
         var fields = Fields(object, named: names)
         guard let value = fields["request_id"] else {

@@ -1,32 +1,34 @@
-/// What is wrong with one field of a message, for the person who sent it.
+/// The reason why one field of a message is invalid.
 public struct Problem: Codable, Sendable, Equatable {
-    /// The kind of a problem, for programs that word their own messages. Later kinds get no case: see
+    /// The kind of a problem, for programs that show their own texts. Kinds that later releases add have no case: see
     /// ``Problem/rawCode``.
     public enum Code: String, Codable, Sendable, CaseIterable {
-        /// There is no such field, or it is null.
+        /// A required field is absent or null.
         case missing
-        /// Such as text instead of a number.
+        /// The value has the wrong JSON type, such as a string instead of a number.
         case wrongType = "wrong_type"
+        /// A string or a list is shorter than the minimum.
         case tooShort = "too_short"
+        /// A string, a list or the whole body is longer than the maximum.
         case tooLong = "too_long"
-        /// A number or a time that is too small or too great.
+        /// A number or a time is outside its permitted range.
         case outOfRange = "out_of_range"
-        /// Text that does not have the right form, such as an e-mail address without an @.
+        /// A string has the wrong form, such as an e-mail address without an `@`.
         case malformed
-        /// A value that can't be used here.
+        /// The value is not one of the permitted values, or conflicts with another field.
         case notAllowed = "not_allowed"
     }
 
-    /// The field's name as it is on the wire, such as `passenger_age`.
+    /// The field's JSON name, such as `passenger_age` or `requests[1].request_id`, or `body` for the whole message.
     public let field: String
-    /// In plain English; it never repeats the value, which may be long or private.
+    /// An English description, such as "is missing". It never repeats the value, which may be long or private.
     public let problem: String
-    /// The kind, as on the wire; nil in bookings that earlier versions have stored.
+    /// The `code` field as it was received; nil in the bookings that early releases have stored.
     public let rawCode: String?
-    /// ``rawCode`` as a case; nil if it is absent or unknown.
+    /// The case for ``rawCode``; nil if that property is nil, or has a value without a case in this version.
     public var code: Code? { rawCode.flatMap(Code.init) }
 
-    /// A problem of `field`.
+    /// Creates a problem. `problem` continues a sentence that begins with the field's name.
     public init(field: String, problem: String, code: Code?) {
         self.field = field
         self.problem = problem
@@ -39,29 +41,31 @@ public struct Problem: Codable, Sendable, Equatable {
     }
 }
 
-/// Why a body can't be read at all, which makes it a dead letter at once.
+/// The error for a body that cannot be parsed. Such a command becomes a dead letter without being retried.
 public struct Unreadable: Error, Sendable, Equatable, CustomStringConvertible {
-    /// The raw value goes into the dead letter's headers.
+    /// The cause of the error. The raw value becomes the dead letter's reason.
     public enum Reason: String, Sendable, CaseIterable {
-        /// More than ``Contract/maximumBodySize`` bytes.
+        /// The body has more than ``Contract/maximumBodySize`` bytes.
         case tooLarge = "too_large"
+        /// The body is not valid UTF-8.
         case notUTF8 = "not_utf8"
-        /// Not RFC 8259 JSON, or JSON whose outermost value is no object.
+        /// The body is not valid JSON (RFC 8259), or its outermost value is not an object.
         case notJSONObject = "not_json_object"
-        /// A booking.request or booking.cancel without a usable request_id.
+        /// A `booking.request` or `booking.cancel` has no valid `request_id`.
         case noRequestID = "no_request_id"
-        /// A JSON object without the fields of the event it should be.
+        /// The body is a JSON object, but a field of the expected type is missing, has the wrong type or is out of
+        /// range.
         case unexpectedFields = "unexpected_fields"
     }
 
-    /// The kind.
+    /// The cause of the error, for programs.
     public let reason: Reason
-    /// Where and what, in plain English, in at most a line.
+    /// One line in English that says what is wrong, and where.
     public let detail: String
-    /// The kind of ``problem``.
+    /// The code that `problem` reports.
     let code: Problem.Code
 
-    /// A reason with its detail.
+    /// Creates an error from its cause and a one-line explanation.
     public init(_ reason: Reason, _ detail: String) { self.init(reason, detail, code: .malformed) }
 
     init(_ reason: Reason, _ detail: String, code: Problem.Code) {
@@ -70,14 +74,14 @@ public struct Unreadable: Error, Sendable, Equatable, CustomStringConvertible {
         self.code = code
     }
 
-    /// Both in one line, for the log.
+    /// The reason and the detail in one line, for logs.
     public var description: String { "\(reason.rawValue): \(detail)" }
 
-    /// The same as a problem of the field that it names, or of `body`.
+    /// The error as a ``Problem`` of the field that the detail names, or else of `body`.
     var problem: Problem {
         switch reason {
         case .noRequestID:
-            // Its detail begins with the field's name.
+            // The detail begins with the field's name, which is removed here.
             return Problem(field: "request_id", problem: String(detail.drop { $0 != " " }.dropFirst()), code: code)
         case .unexpectedFields:
             let parts = detail.split(separator: ":", maxSplits: 1)
@@ -90,14 +94,15 @@ public struct Unreadable: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// Why a command or a query is invalid.
+/// The error for a command or query that fails validation.
 public enum CommandError: Error, Sendable, Equatable {
-    /// A command becomes a dead letter.
+    /// The body cannot be parsed. Such a command becomes a dead letter.
     case unreadable(Unreadable)
-    /// Answered `invalid_request`; a command without `reply_to` becomes a dead letter. Never empty.
+    /// At least one field is invalid. The reply is `invalid_request`, and a command without `reply_to` becomes a dead
+    /// letter.
     case invalid([Problem])
 
-    /// The reply to an invalid query.
+    /// The refusal `invalid_request`, with the problems of this error.
     public var reply: CommandReply {
         switch self {
         case .unreadable(let unreadable): .invalid([unreadable.problem])

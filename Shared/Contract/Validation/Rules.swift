@@ -1,16 +1,15 @@
-/// What the value of a field must be; reading also normalises it.
+/// Validates and normalises the value of a field.
 struct Rule<Value: Sendable>: Sendable {
-    /// Ends the sentence "must be …".
+    /// A description of a valid value, which completes the sentence "must be …".
     let expectation: String
-    /// What is wrong with a value that breaks the rule.
+    /// Classifies a value that breaks the rule.
     let problemCode: @Sendable (JSON.Value) -> Problem.Code
-    /// Nil for a value that breaks the rule.
+    /// Returns the normalised value, or nil if the value breaks the rule.
     let read: @Sendable (JSON.Value) -> Value?
-    /// The text by which values are compared in stored hashes.
+    /// Returns the text that represents a value in comparisons and in stored hashes.
     private(set) var comparisonText: @Sendable (Value) -> String = { $0 as? String ?? "\($0)" }
 
-    /// - Parameters:
-    ///   - flaw: unless said otherwise, text is malformed and everything else is of the wrong type.
+    /// By default, an invalid string is classified as `malformed`, and any other invalid value as `wrongType`.
     init(
         expectation: String,
         problemCode: @escaping @Sendable (JSON.Value) -> Problem.Code = { $0.isText ? .malformed : .wrongType },
@@ -19,7 +18,7 @@ struct Rule<Value: Sendable>: Sendable {
         (self.expectation, self.problemCode, self.read) = (expectation, problemCode, read)
     }
 
-    /// The same rule for values that are compared by another text.
+    /// Returns the rule with a different `comparisonText`.
     func comparing(_ text: @escaping @Sendable (Value) -> String) -> Rule {
         var rule = self
         rule.comparisonText = text
@@ -28,7 +27,8 @@ struct Rule<Value: Sendable>: Sendable {
 }
 
 extension Rule<String> {
-    /// Text with so many code points, without U+0000, which PostgreSQL can't store.
+    /// Accepts a string whose number of code points is within `limits`. U+0000 is refused, because PostgreSQL cannot
+    /// store it.
     static func text(_ limits: ClosedRange<Int>) -> Rule {
         Rule(
             expectation: "text of \(limits.lowerBound) to \(limits.upperBound) characters, none of them U+0000",
@@ -53,7 +53,7 @@ extension Rule<Int> {
 }
 
 extension Rule<[JSON.Object]> {
-    /// A list of so many objects.
+    /// Accepts a list of objects whose length is within `sizes`.
     static func objects(_ sizes: ClosedRange<Int>, each description: String) -> Rule {
         Rule(
             expectation: "a list of \(sizes.lowerBound) to \(sizes.upperBound) objects, each \(description)",
@@ -70,7 +70,7 @@ extension Rule<[JSON.Object]> {
 }
 
 extension Rule<[String]> {
-    /// A list of so many different texts.
+    /// Accepts a list of different strings, each valid by `element`, whose length is within `sizes`.
     static func distinct(_ sizes: ClosedRange<Int>, _ element: Rule<String>) -> Rule {
         Rule(
             expectation:
@@ -93,7 +93,7 @@ extension Rule<[String]> {
 extension JSON.Value {
     fileprivate var isText: Bool { kind == .string || kind == .escapedString }
 
-    /// What is wrong with a text that must have so many code points.
+    /// Classifies a value that is not a valid string of `limits` code points.
     fileprivate func problemCode(ofText limits: ClosedRange<Int>) -> Problem.Code {
         guard let text = string else { return isText ? .malformed : .wrongType }
         let length = text.unicodeScalars.count
@@ -113,14 +113,14 @@ enum Rules {
 
     static let requestIDs = Rule.distinct(BookingGroup.sizes, requestID)
 
-    /// As the name of a publisher's user, or as booking-intake makes it of an `app_id`.
+    /// A publisher's name: the login of its broker user, or the name that booking-intake derives from an `app_id`.
     static let publisher = Rule<String>(
         expectation: "1 to 64 characters out of A-Z a-z 0-9 _ -", problemCode: { $0.problemCode(ofText: 1...64) }
     ) {
         requestID.read($0).flatMap { $0.utf8.contains(UInt8(ascii: ".")) ? nil : $0 }
     }
 
-    /// A name that 0.1 took: it may be blank.
+    /// A passenger's name as release 0.1 accepted it, which may consist of white space only.
     static let nameOrBlank = Rule.text(1...200)
     static let passengerName = Rule<String>(
         expectation: "\(nameOrBlank.expectation), and not only white space", problemCode: nameOrBlank.problemCode
@@ -129,7 +129,7 @@ enum Rules {
     }
     static let passengerAge = Rule.integer(0...130)
 
-    /// Trimmed, but not in lower case: that is for comparing only.
+    /// An e-mail address. The result is trimmed and keeps its letter case, but is compared in lower case.
     static let email = Rule<String>(
         expectation: "an e-mail address: at most 254 characters, one @ with something on both sides",
         problemCode: { $0.problemCode(ofText: 1...254) }
@@ -139,7 +139,8 @@ enum Rules {
         return bytes.count { $0 == at } == 1 && bytes.first != at && bytes.last != at ? text : nil
     }.comparing { $0.lowercased() }
 
-    /// Its length counts as it was sent; the result is in NFC, in which destinations are compared.
+    /// A destination's name. The length is checked before normalisation, and the result is in NFC, the form in which
+    /// destinations are compared.
     static let destination = Rule<String>(
         expectation: Rule.text(1...100).expectation, problemCode: { $0.problemCode(ofText: 1...100) }
     ) {
@@ -159,14 +160,14 @@ enum Rules {
     }.comparing { String($0.milliseconds) }
     static let day = Rule<Day>(expectation: "a date like 2026-11-21") { $0.string.flatMap { Day($0) } }
     static let forecastDays = Rule.integer(1...60)
-    /// Where a page of a list begins; the first one at "".
+    /// A page cursor that is a positive number, or an empty string for the first page.
     static let numericCursor = Rule<String>(expectation: "the value of next from the previous page") {
         guard let text = $0.string, text.isEmpty || Int(text).map((1...Contract.maxPosition).contains) == true else {
             return nil
         }
         return text
     }
-    /// The same where lines are not numbered.
+    /// A page cursor for a list that is not ordered by number, or an empty string for the first page.
     static let textCursor = Rule<String>(expectation: "the value of next from the previous page") {
         $0.string.flatMap { Text.fits($0, 0...200) ? $0 : nil }
     }

@@ -1,13 +1,14 @@
-/// Matches the members of an object to the fields of a message.
+/// Finds the fields of a message that the sender has spelled differently, such as `hasPet` for `has_pet`.
 ///
-/// A name that differs from a field's only in letter case and separators is that field, unless the field is there as
-/// well. Two such names with different values are a conflict: nothing tells which one the sender means.
+/// A member counts as a field if their names differ only in letter case and separators, and the object does not also
+/// have the exact name. If two such members have different values, the field is in conflict, because the sender's
+/// intent is unknown.
 struct Spellings {
-    /// The values of the fields that the object has only in another spelling.
+    /// The values of the fields that appear only in an alternative spelling, keyed by the field's exact name.
     private(set) var values: [String: JSON.Value] = [:]
-    /// The fields that it has in several other spellings, with different values.
+    /// The fields that appear in several alternative spellings with different values.
     private(set) var conflicts: Set<String> = []
-    /// The names that are no field, each once, in the object's order.
+    /// The member names that match no field, without repetitions, in the order of the object.
     private(set) var unknown: [String] = []
 
     /// - Parameter fields: the names of the message's fields.
@@ -24,7 +25,8 @@ struct Spellings {
             let isFirstOccurrence = valuesByName.updateValue(value, forKey: name) == nil
             if isFirstOccurrence { inexactNames.append(name) }
         }
-        // An envelope's names are its own. MassTransit's has a `requestId`.
+        // The members of an envelope must not be taken for fields of the message. For example, MassTransit's envelope
+        // has its own `requestId`.
         guard !inexactNames.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {
             unknown = inexactNames
             return
@@ -42,11 +44,13 @@ struct Spellings {
         }
     }
 
-    /// One value that stands for a field.
+    /// Creates a result in which `value` is the value of `field`, whatever the member's name was.
     init(_ value: JSON.Value, as field: String) { values = [field: value] }
 
-    /// Whether an object is an envelope of an unknown kind, such as `{"requestId": …, "payload": {…}}`. It lacks the
-    /// message's first field, and an object in it has as many of the fields as it has itself, or more.
+    /// Whether an object looks like an envelope of an unknown kind, such as `{"requestId": …, "payload": {…}}`.
+    ///
+    /// Two conditions must hold. The object lacks the exact name of the message's first field, and one of its unknown
+    /// members is an object with at least as many of the message's fields as the outer object.
     private static func wrapsMessage(_ object: JSON.Object, fields: [String]) -> Bool {
         guard let first = fields.first, object[first] == nil else { return false }
         let foldedFields = Set(fields.map(folded))
@@ -60,7 +64,8 @@ struct Spellings {
         }
     }
 
-    /// What all spellings of a name have in common: its bytes without separators, and with A to Z in lower case.
+    /// Returns the form that all spellings of a name share: its bytes without separators, with ASCII letters in lower
+    /// case.
     static func folded(_ name: String) -> [UInt8] {
         name.utf8.compactMap { byte in
             switch byte {

@@ -1,15 +1,17 @@
-/// A message that is read and written from one table of its fields.
+/// A value that is parsed, validated and encoded according to one table of its fields. Only the library's own types are
+/// meant to conform.
 public protocol FieldTable: Encodable, Sendable, Equatable {
-    /// A message without fields.
+    /// Creates a value with default properties, which parsing then fills in.
     init()
-    /// Its fields, in the order in which they are written.
+    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
     static var fields: [MessageField<Self>] { get }
 }
 
 extension FieldTable {
-    /// The names of its fields.
+    /// The JSON names of all fields.
     static var fieldNames: [String] {
-        // Each message needs them. In this generic context, a key path or `flatMap` would look types up at each call.
+        // This runs for every message. In a generic context, a key path or `flatMap` would look up type metadata on
+        // each call, so a plain loop is used.
         var names: [String] = []
         names.reserveCapacity(16)
         for field in fields {
@@ -19,35 +21,36 @@ extension FieldTable {
         return names
     }
 
-    /// Reads the valid fields. `fields` records the problems of the others.
+    /// Creates a value from the valid fields, and records the problems of the invalid fields in `fields`.
     init(_ fields: inout Fields) {
         self.init()
         for field in Self.fields { field.read(&fields, &self) }
     }
 
-    /// The names in an object that have no effect.
+    /// Returns the names of the object's members that have no effect.
     static func ignoredNames(in object: JSON.Object) -> [String] {
         var fields = Fields(object, named: fieldNames)
         if Self.fields.contains(where: { $0.isLenient }) { _ = Self(&fields) }
         return fields.unknown
     }
 
-    /// Writes the fields that are set.
+    /// Encodes the value as a JSON object. Optional properties that are nil are omitted.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: FieldName.self)
         for field in Self.fields { try field.write(self, &container) }
     }
 }
 
-/// A command or query that is invalid if any field is. `booking.request` is not one: it is stored even when invalid.
+/// A command or query that is refused if any of its fields is invalid. ``BookingRequest`` does not conform, because an
+/// invalid request is stored and rejected instead.
 public protocol TableMessage: FieldTable {}
 
 extension TableMessage {
-    /// Reads a body.
-    /// - Throws: with everything that is wrong with it.
+    /// Parses and validates a message body.
+    /// - Throws: `CommandError` if the body is not a JSON object, or with the problems of all invalid fields.
     public static func read(_ body: [UInt8]) throws(CommandError) -> Self { try readFields(body) { _, _ in } }
 
-    /// Reads a body, and reports what no rule for a single field finds.
+    /// Parses and validates a message body. If each field is valid, calls `check` to report conflicts between fields.
     static func readFields(
         _ body: [UInt8], check: (Self, inout Fields) -> Void
     ) throws(CommandError) -> Self {
@@ -58,19 +61,20 @@ extension TableMessage {
     }
 }
 
-/// A field: its name in the message, its property, and the rule for its value.
+/// An entry in a ``FieldTable``, which links a JSON name to a property and a validation rule. Only the library can
+/// create such entries.
 public struct MessageField<Message>: Sendable {
     typealias Property<Value> = any WritableKeyPath<Message, Value> & Sendable
 
     let name: String
-    /// The name of the field that comes together with it.
+    /// The name of a second field that this entry reads and writes, as `to` belongs to `from`.
     private(set) var pairedName: String?
     /// Whether an invalid value is ignored.
     private(set) var isLenient = false
     let property: any PartialKeyPath<Message> & Sendable
     private(set) var read: @Sendable (inout Fields, inout Message) -> Void
     let write: @Sendable (Message, inout KeyedEncodingContainer<FieldName>) throws -> Void
-    /// The text by which its value is compared; nil if it is missing.
+    /// Returns the text that represents the field's value in comparisons and hashes; nil if the field is absent.
     let comparisonText: @Sendable (Message) -> String?
 
     /// A field that may be missing or null.
@@ -137,7 +141,7 @@ public struct MessageField<Message>: Sendable {
         comparisonText = { $0[keyPath: property].description }
     }
 
-    /// A field that must be there.
+    /// A required field.
     init<Value: Encodable>(_ name: String, required property: Property<Value>, _ rule: Rule<Value>) {
         self.init(name, property, rule) { $0.required(name, rule) }
     }
@@ -147,7 +151,8 @@ public struct MessageField<Message>: Sendable {
         self.init(name, property, rule) { $0.optional(name, rule) }
     }
 
-    /// The ``DryRun`` field of a command that has a preview. It is read under both names, and written as `name`.
+    /// The ``DryRun`` flag of a command that supports dry runs. It is read under both of its names, and written as
+    /// `name`.
     init(_ name: String, dryRun property: Property<Bool?>) {
         self.name = name
         self.property = property
@@ -156,7 +161,7 @@ public struct MessageField<Message>: Sendable {
         comparisonText = { $0[keyPath: property].map(Rules.flag.comparisonText) }
     }
 
-    /// A field of a message that is part of this message.
+    /// A field of a nested message, which is stored in the property `part` but appears at the top level of the JSON.
     init<Part>(_ field: MessageField<Part>, in part: Property<Part>) {
         name = field.name
         pairedName = field.pairedName
@@ -167,7 +172,7 @@ public struct MessageField<Message>: Sendable {
         comparisonText = { field.comparisonText($0[keyPath: part]) }
     }
 
-    /// The days `from` and `to`, which come together.
+    /// The range of days in the fields `from` and `to`, which must be given together.
     init(from: Property<Day?>, to: Property<Day?>) {
         name = "from"
         pairedName = "to"
@@ -196,7 +201,7 @@ public struct MessageField<Message>: Sendable {
     }
 }
 
-/// The name of a field in a table.
+/// A coding key for a name that is known only at run time.
 struct FieldName: CodingKey {
     let stringValue: String
     var intValue: Int? { nil }
@@ -205,7 +210,8 @@ struct FieldName: CodingKey {
 }
 
 extension KeyedEncodingContainer<FieldName> {
-    /// The container has faster ways for plain values than for anything that is `Encodable`.
+    /// Encodes a value, with the container's specialized method if the value is a string, an integer or a Boolean.
+    /// Those methods are faster than the generic method.
     fileprivate mutating func write(_ value: some Encodable, as name: String) throws {
         let key = FieldName(stringValue: name)
         switch value {

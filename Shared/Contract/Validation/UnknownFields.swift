@@ -1,20 +1,21 @@
 /// Finds the members of a command or query that have no effect.
 package enum UnknownFields {
-    /// The most names that a reply lists.
+    /// The maximum number of names in a reply's `ignored`.
     package static let maxNames = 20
-    /// The most code points of a name that a reply repeats.
+    /// The number of code points to which each name in a reply is truncated.
     package static let longestName = 64
 
-    /// The fields of all commands and queries.
+    /// The field names of all commands and queries.
     package static let ofOtherMessages = Set(RouteTable.all.flatMap { Shape($0.type)?.fields ?? [] })
 
-    /// The names in a body that are no field of its message. Those in a list look like `requests[0].seat`. Messages
-    /// between our services have none.
+    /// Returns the names of the body's members that had no effect. A name inside a list has the form
+    /// `requests[0].seat`. The result is empty for a message type without known fields, such as the messages between
+    /// services.
     /// - Parameters:
-    ///   - message: what was read from the body.
-    ///   - key: its route's key.
+    ///   - message: the value that was parsed from the body.
+    ///   - key: the routing key of the message's route.
     package static func names<Message>(in body: [UInt8], readAs message: Message, key: String) -> [String] {
-        // Requests are most of the work, so they are not parsed again.
+        // Requests are the most frequent messages, so they carry their ignored names and are not parsed again.
         if let request = message as? ReceivedRequest { return request.ignored }
         guard let shape = Shape(Message.self), let object = try? JSON.parse(body) else { return [] }
         if let question = message as? LetterQuestion,
@@ -34,17 +35,17 @@ package enum UnknownFields {
             }
     }
 
-    /// The names as a reply lists them: sorted, each once, and few and short enough to fit.
+    /// Returns the names for a reply: sorted, without repetitions, and limited in number and length.
     package static func listed(_ names: [String]) -> [String] {
         let short = names.map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(longestName))) }
         return Array(Set(short).sorted().prefix(maxNames))
     }
 
-    /// The names of a message's fields.
+    /// The field names of a message type.
     private struct Shape {
         let fields: [String]
         var table: (any FieldTable.Type)?
-        /// Its list of objects, and how to find the ignored names in each.
+        /// The field that holds a list of objects, and a function that finds the ignored names in one element.
         var list: (field: String, ignoredNames: (JSON.Object) -> [String])?
 
         init?(_ type: Any.Type) {
@@ -78,9 +79,9 @@ package enum UnknownFields {
 }
 
 extension BookingChange {
-    /// The names among `ignored` that would have changed something. Shops send their whole order, so a field of
-    /// `booking.request` is left out if its value is the booking's.
-    /// - Parameter body: the change, unpacked.
+    /// Filters `ignored` down to the names that the sender should be told about. Shops often send their whole order
+    /// with a change, so a field of `booking.request` is removed if its value equals the booking's value.
+    /// - Parameter body: the body of the change, without any packaging.
     package static func differences(
         among ignored: [String], in body: [UInt8], from booking: BookingOutcome
     ) -> [String] {

@@ -1,5 +1,5 @@
-/// Bytes that grow at their end. Encoding appends a few bytes at a time, and `[UInt8]` would check each time
-/// whether it is shared.
+/// An append-only byte buffer. Encoding appends a few bytes at a time, and `[UInt8]` would check for shared storage on
+/// each append.
 struct ByteBuffer: ~Copyable {
     private var storage: UnsafeMutableBufferPointer<UInt8>
     private(set) var count = 0
@@ -27,7 +27,7 @@ struct ByteBuffer: ~Copyable {
         text.withUTF8 { append($0) }
     }
 
-    /// A number in decimal notation.
+    /// Appends a number in decimal notation.
     mutating func append(decimal number: UInt) {
         var digits = 1
         var rest = number
@@ -38,7 +38,8 @@ struct ByteBuffer: ~Copyable {
         append(decimal: number, digits: digits)
     }
 
-    /// The last digits of a number in decimal notation, with leading zeros if it has fewer.
+    /// Appends exactly `digits` decimal digits: a shorter number gets leading zeros, and a longer number loses its
+    /// first digits.
     @inline(__always)
     mutating func append(decimal number: UInt, digits: Int) {
         let room = extend(by: digits)
@@ -49,7 +50,7 @@ struct ByteBuffer: ~Copyable {
         }
     }
 
-    /// Adds bytes, which the caller must fill.
+    /// Extends the buffer by `added` bytes, and returns them for the caller to fill.
     @inline(__always)
     private mutating func extend(by added: Int) -> UnsafeMutableBufferPointer<UInt8> {
         if count + added > storage.count { grow(by: added) }

@@ -1,25 +1,26 @@
-/// FNV-1a with 64 bits. Its values are stored with bookings and dead letters, so none of this may ever change.
+/// The 64-bit FNV-1a hash of a sequence of fields. The hashes are stored with bookings and dead letters, so neither the
+/// algorithm nor the encoding of the fields may ever change.
 package struct ContentHash {
     package private(set) var bits: UInt64 = 0xcbf2_9ce4_8422_2325
 
-    /// The hash of some parts.
+    /// Hashes byte sequences, each prefixed with its length.
     package init(of parts: [[UInt8]] = []) { for part in parts { add(bytes: part) } }
 
     var value: Int { Int(bitPattern: UInt(bits)) }
 
-    /// A valid field, nil when absent.
+    /// Adds a valid field, or an absent field if `text` is nil.
     mutating func add(_ text: String?) { add(text, state: 1) }
 
-    /// An invalid field by its canonical JSON, nil when absent.
+    /// Adds an invalid field by its canonical JSON, or an absent field if `json` is nil.
     mutating func add(invalid json: String?) { add(json, state: 2) }
 
-    /// Adds the number of bytes as eight bytes, the lowest first, and then the bytes.
+    /// Adds the length as a little-endian 64-bit integer, and then the bytes.
     private mutating func add(bytes: some Collection<UInt8>) {
         for shift in stride(from: 0, to: 64, by: 8) { mix(UInt8(truncatingIfNeeded: bytes.count >> shift)) }
         for byte in bytes { mix(byte) }
     }
 
-    /// Each field begins with its state: 0 absent, 1 valid, 2 invalid.
+    /// Adds a state byte (0 for absent, 1 for valid, 2 for invalid), and then the text if there is one.
     private mutating func add(_ text: String?, state: UInt8) {
         guard let text else { return mix(0) }
         mix(state)

@@ -8,13 +8,14 @@ package struct Currency: Sendable, Hashable, CustomStringConvertible {
     /// The ISO 4217 code.
     package let code: String
 
-    /// Nil unless the code is in ISO 4217, in upper case, and has two decimals.
+    /// Fails unless `code` is the upper-case ISO 4217 code of a currency with two decimals.
     package init?(_ code: String) {
         guard Self.codes.contains(code[...]) else { return nil }
         self.code = code
     }
 
-    /// The currency that a message names. A message without a currency comes from a release up to 0.5.
+    /// Creates the currency that a message names, without validation. Nil means Colombian pesos, because a message
+    /// without a currency comes from a release up to 0.5.
     package init(known code: String?) { self.code = code ?? Contract.currency }
 
     package var description: String { code }

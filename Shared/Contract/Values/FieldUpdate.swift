@@ -1,15 +1,16 @@
-/// What a command does to an optional stored value.
+/// The change that a command makes to an optional stored value. It distinguishes an omitted JSON field from `null`.
 public enum FieldUpdate<Value: Sendable & Equatable>: Sendable, Equatable {
-    /// The field is left out of the message.
+    /// Keeps the stored value. The field is omitted from the message.
     case keep
-    /// The field is `null`.
+    /// Removes the stored value. The field is sent as `null`.
     case remove
+    /// Replaces the stored value.
     case set(Value)
 
-    /// Sets a value, or removes the stored value for nil.
+    /// Creates `set` for a value, and `remove` for nil.
     public init(to value: Value?) { self = value.map(Self.set) ?? .remove }
 
-    /// The value after the update.
+    /// Returns the value that results from applying the update to `stored`.
     public func applied(to stored: Value?) -> Value? {
         switch self {
         case .keep: stored

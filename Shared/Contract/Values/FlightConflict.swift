@@ -1,12 +1,12 @@
 /// Two flights that a passenger can no longer take in the order in which they were sold: ``later`` departs before
 /// ``earlier`` arrives.
 public struct FlightConflict: Codable, Sendable, Hashable {
-    /// The id of the flight that was sold as the earlier one.
+    /// The id of the flight that came first in the itinerary when it was sold.
     public let earlier: String
-    /// The id of the flight that was sold as the later one.
+    /// The id of the flight that came second in the itinerary when it was sold.
     public let later: String
 
-    /// The most conflicts that a reply lists for a trip or a passenger.
+    /// The maximum number of conflicts that a reply lists for a trip or a passenger.
     private static let maxListed = 20
 
     package init(earlier: String, later: String) {
@@ -14,7 +14,7 @@ public struct FlightConflict: Codable, Sendable, Hashable {
         self.later = later
     }
 
-    /// The conflicts as a reply lists them: sorted, and each once. Nil if there are none.
+    /// Returns the conflicts for a reply: sorted, without repetitions, and limited in number. Nil if there are none.
     package static func listed(_ conflicts: some Sequence<FlightConflict>) -> [FlightConflict]? {
         let sorted = Set(conflicts).sorted { ($0.earlier, $0.later) < ($1.earlier, $1.later) }
         return sorted.isEmpty ? nil : Array(sorted.prefix(maxListed))

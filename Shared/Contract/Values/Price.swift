@@ -1,32 +1,32 @@
-/// The event `booking.accepted`: a request is stored and pending, and its seat taken. It carries what pricing needs,
-/// and nothing of the passenger.
+/// The event `booking.accepted`, which reports that a request is stored and pending, and has taken its seat. It
+/// contains what pricing needs, and no personal data.
 public struct BookingAccepted: Event {
-    /// `booking.accepted`.
+    /// The event's name, `booking.accepted`.
     public private(set) var event = RoutingKey.bookingAccepted
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When the request was accepted.
+    /// The time at which booking-intake accepted the request.
     public let occurredAt: Timestamp
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// In NFC.
+    /// The destination's name, normalised to Unicode NFC.
     public let destination: String
-    /// Whether a pet comes along.
+    /// Whether the passenger travels with a pet.
     public let hasPet: Bool
-    /// Whether the promotion applies.
+    /// Whether the promotion's discount applies.
     public let hasPromotion: Bool
-    /// The fare in force at the acceptance, in minor units.
+    /// The fare that applied when the request was accepted, in minor units.
     public let baseFare: Int
-    /// The tax in force at the acceptance, in minor units.
+    /// The tax that applied when the request was accepted, in minor units.
     public let tax: Int
-    /// The tax on the pet in force at the acceptance, in minor units; 0 without a pet.
+    /// The pet tax that applied when the request was accepted, in minor units; 0 without a pet.
     public let petTax: Int
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public package(set) var currency: String
 
-    /// The acceptance of a request; `petTax` is dropped without a pet.
+    /// Creates the event in the default currency. `petTax` is replaced by 0 unless `hasPet` is true.
     public init(
         requestID: String, bookingNumber: Int, occurredAt: Timestamp, destination: String, hasPet: Bool,
         hasPromotion: Bool, baseFare: Int, tax: Int, petTax: Int
@@ -44,15 +44,16 @@ public struct BookingAccepted: Event {
         currency = Contract.currency
     }
 
-    /// The price of the booking.
+    /// The price that results from the amounts, the pet and the promotion.
     public var price: Price {
         Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
     }
 
-    /// Whether the amounts are possible.
+    /// Whether the fare and the taxes are within ``Contract/amounts``.
     public var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
 
-    /// Reads its members by ``JSONMembers``.
+    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
+    /// this initializer throw.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
@@ -85,20 +86,20 @@ public struct BookingAccepted: Event {
     }
 }
 
-/// The price of a booking, in minor units.
+/// The price of one booking and its components. All amounts are in minor units, which are hundredths of the currency.
 public struct Price: Sendable, Equatable {
-    /// The fare before the discount.
+    /// The fare before discount and taxes.
     public let baseFare: Int
-    /// 10 % of the fare with the promotion, rounded half up; else 0.
+    /// The promotion's discount, which is 10 % of the base fare, rounded half up; 0 without the promotion.
     public let discount: Int
-    /// The tax.
+    /// The tax on the seat, without the pet tax.
     public let tax: Int
-    /// The tax on the pet, 0 without one.
+    /// The additional tax for a pet; 0 without a pet.
     public let petTax: Int
-    /// base fare − discount + tax + pet tax.
+    /// The amount to pay: `baseFare − discount - tax - petTax`.
     public let total: Int
 
-    /// The price that these parts make. Nothing is checked.
+    /// Creates a price from its components, and computes the total. The amounts are not validated.
     public init(baseFare: Int, discount: Int, tax: Int, petTax: Int) {
         self.baseFare = baseFare
         self.discount = discount
@@ -107,12 +108,12 @@ public struct Price: Sendable, Equatable {
         total = baseFare - discount + tax + petTax
     }
 
-    /// The price for a fare and taxes. Amounts are clamped to ``Contract/amounts`` so that nothing overflows; decoded
-    /// messages are within it anyway.
+    /// Computes a price as the services do, with the promotion's discount and the pet tax where they apply. The amounts
+    /// are clamped to ``Contract/amounts``, so the total cannot overflow.
     public static func of(baseFare: Int, tax: Int, petTax: Int, hasPet: Bool, hasPromotion: Bool) -> Price {
         let baseFare = clamped(baseFare)
         let tax = clamped(tax)
-        // A tenth, rounded half up, without leaving the integers.
+        // This is a tenth, rounded half up, in integer arithmetic.
         let discount = hasPromotion ? (baseFare + 5) / 10 : 0
         let petTax = hasPet ? clamped(petTax) : 0
         return Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
@@ -123,32 +124,32 @@ public struct Price: Sendable, Equatable {
     }
 }
 
-/// The event `booking.priced`: an accepted request has its price.
+/// The event `booking.priced`, with which pricing reports the price of an accepted request.
 public struct BookingPriced: Event {
-    /// `booking.priced`.
+    /// The event's name, `booking.priced`.
     public private(set) var event = RoutingKey.bookingPriced
-    /// See ``EventID``.
+    /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
     public package(set) var eventID: String
-    /// When the request was accepted, so that pricing it again makes the same bytes.
+    /// The time at which the request was accepted. Using that time gives a repeated event the same bytes.
     public let occurredAt: Timestamp
-    /// Grows with every stored request.
+    /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
     public let bookingNumber: Int
-    /// The request.
+    /// The request id, which identifies the booking in commands and queries.
     public let requestID: String
-    /// In minor units.
+    /// The fare before discount and taxes, in minor units.
     public let baseFare: Int
-    /// In minor units.
+    /// The promotion's discount in minor units; 0 without the promotion.
     public let discount: Int
-    /// In minor units.
+    /// The tax without the pet tax, in minor units.
     public let tax: Int
-    /// In minor units; 0 without a pet.
+    /// The pet tax in minor units; 0 without a pet.
     public let petTax: Int
-    /// base_fare − discount + tax + pet_tax.
+    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units.
     public let totalPrice: Int
-    /// ISO 4217.
+    /// The ISO 4217 code of the amounts' currency.
     public let currency: String
 
-    /// An accepted booking with its price.
+    /// Creates the event for an accepted request, from which it takes its ids, time and currency.
     public init(_ accepted: BookingAccepted, price: Price) {
         eventID = EventID.of(accepted.requestID, .priced)
         occurredAt = accepted.occurredAt
@@ -163,13 +164,15 @@ public struct BookingPriced: Event {
         eventID = inEpoch(accepted.epoch).eventID
     }
 
-    /// Whether the amounts are possible and add up.
+    /// Whether the amounts are within ``Contract/amounts`` and add up to the total, and the discount does not exceed
+    /// the fare.
     public var isInRange: Bool {
         [baseFare, discount, tax, petTax].allSatisfy(Contract.amounts.contains)
             && totalPrice == baseFare - discount + tax + petTax && discount <= baseFare
     }
 
-    /// Reads its members by ``JSONMembers``.
+    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
+    /// this initializer throw.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
@@ -200,15 +203,18 @@ public struct BookingPriced: Event {
     }
 }
 
-/// The rules for loyalty points.
+/// The rules by which a confirmed booking earns loyalty points.
 public enum Loyalty {
-    /// The points that an e-mail address gets with its first confirmed booking, and keeps when that is cancelled.
+    /// The points that an e-mail address gets with its first confirmed booking. It keeps them if that booking is
+    /// cancelled.
     public static let firstBookingBonus = 500
 
-    /// One point for each full 1000000 minor units of a total price, which is the default for Colombian pesos.
+    /// Returns one point for each full 1,000,000 minor units of a total price. That is the default rate for Colombian
+    /// pesos; an installation can have another rate.
     public static func points(forTotal total: Int) -> Int { points(forTotal: total, per: pointAmount(in: .cop)) }
 
-    /// One point for each full `amount` of a total price. With the bonus, the result still fits into an event.
+    /// Returns one point for each full `amount` of a total price. The result is capped so that it stays within an
+    /// event's limit when the bonus is added.
     package static func points(forTotal total: Int, per amount: Int) -> Int {
         min(total / amount, Contract.amounts.upperBound - firstBookingBonus)
     }
@@ -217,8 +223,8 @@ public enum Loyalty {
     package static func pointAmount(in currency: Currency) -> Int { currency == .cop ? 1_000_000 : 100 }
 }
 
-/// Infants, whom the report counts.
+/// The age limit by which ``Report/infants`` counts passengers.
 public enum Infant {
-    /// Whether a passenger is younger than 12. The age limit for candies is a separate setting.
+    /// Returns whether `age` is below 12 years. The age limit for candies is a separate setting.
     public static func isInfant(_ age: Int) -> Bool { age < 12 }
 }

@@ -4,13 +4,13 @@ package enum SaleRefusal: String, Sendable, CaseIterable {
     case unknownFlight = "unknown_flight"
     case flightCancelled = "flight_cancelled"
     case wrongDestination = "wrong_destination"
-    /// Only for a move between two flights.
+    /// Applies only when a booking moves to another flight.
     case wrongOrigin = "wrong_origin"
     case flightDeparted = "flight_departed"
     case saleClosed = "sale_closed"
     case flightFull = "flight_full"
     case priceChanged = "price_changed"
-    /// Only for a hold.
+    /// Applies only to a hold.
     case tooManyHolds = "too_many_holds"
 
     /// Whether a booking can be rejected for this reason.

@@ -1,18 +1,21 @@
 @_spi(_Unicode) import Swift
 
-/// Lengths in code points, normalisation and trimming of text.
+/// Unicode normalisation and tolerant comparison of text.
 public enum Text {
-    /// Normalisation form C. It uses the standard library's own function, because only full Foundation has a public
-    /// one.
+    /// Returns the text in Unicode Normalization Form C.
+    ///
+    /// It calls the standard library's SPI, because the only public function is in the full Foundation module.
     public static func nfc(_ text: String) -> String {
-        // Code points below U+0300, whose first byte is 0xCC, never change. That covers ASCII and Spanish.
+        // U+0300 is the first code point whose UTF-8 begins with 0xCC. Text without such a byte or a higher byte is
+        // already in NFC, which covers ASCII and Spanish.
         if text.utf8.allSatisfy({ $0 < 0xCC }) { return text }
         var scalars = String.UnicodeScalarView()
         scalars.append(contentsOf: text._nfc)
         return String(scalars)
     }
 
-    /// Only the letters and digits, in lower case and without accents, to compare what people type.
+    /// Returns only the letters and digits of a text, in lower case and without the accents of Spanish and Portuguese,
+    /// for comparing what people type.
     public static func folded(_ text: String) -> String {
         var result = ""
         for scalar in nfc(text).unicodeScalars
@@ -31,7 +34,7 @@ public enum Text {
         return result
     }
 
-    /// The letters that Unicode does not decompose into a base and an accent.
+    /// The base forms of the letters that Unicode does not decompose into a base letter and an accent.
     private static let baseLetters: [String: String] = ["ø": "o", "ł": "l", "đ": "d", "ħ": "h", "ı": "i", "ς": "σ"]
 
     /// The text in lower case and without accents. No letter becomes two, which the search for names relies on.
@@ -44,8 +47,9 @@ public enum Text {
         return nfc(result)
     }
 
-    /// Whether two words are equal except for typos: one from five letters on, two from nine on. A missing, added or
-    /// wrong letter is one typo, and so are two swapped letters.
+    /// Returns whether two words are equal except for typos. One typo is allowed if the shorter word has at least five
+    /// letters, and two if it has at least nine. A missing, added or wrong letter is one typo, and so is a swap of
+    /// adjacent letters.
     public static func isNearly(_ word: String, _ other: String) -> Bool {
         if word == other { return true }
         let left = Array(word.utf8)
@@ -53,7 +57,7 @@ public enum Text {
         let length = min(left.count, right.count)
         let limit = length >= 9 ? 2 : length >= 5 ? 1 : 0
         guard limit > 0, abs(left.count - right.count) <= limit else { return false }
-        // The rows of the table of distances: the one before last, the last and the present one.
+        // Compute the edit distance with transpositions, and keep only the last three rows of its table.
         var rowBeforePrevious = [Int]()
         var previousRow = Array(0...right.count)
         for (row, letter) in left.enumerated() {
@@ -97,7 +101,7 @@ public enum Text {
 }
 
 extension String {
-    /// The text for use in a URL (RFC 3986): everything but unreserved characters is percent-encoded.
+    /// The string for use in a URL (RFC 3986), with every byte except the unreserved characters percent-encoded.
     public var percentEncoded: String {
         utf8.reduce(into: "") { text, byte in
             let character = Character(UnicodeScalar(byte))

@@ -1,11 +1,11 @@
 import FoundationEssentials
 
-/// RFC 4648's Base64, for bytes as our messages have them.
+/// The standard Base64 encoding of RFC 4648, for byte arrays.
 public enum Base64 {
-    /// The bytes as text.
+    /// Encodes bytes with padding and without line breaks.
     public static func encode(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 
-    /// The bytes of a text; nil for a text that is not Base64.
+    /// Decodes a text; nil if the text is not valid Base64 with padding.
     public static func decode(_ text: String) -> [UInt8]? { Data(base64Encoded: text).map { Array($0) } }
 }
 

@@ -1,10 +1,12 @@
 import FoundationEssentials
 
-/// A point in time to the millisecond, in RFC 3339 and UTC on the wire. It is always written with three decimals and a
-/// `Z`, as in `2026-11-21T10:00:00.123Z`, so that equal times are equal bytes.
+/// A point in time with millisecond precision.
 ///
-/// It has its own parser and formatter, because each booking needs them many times. FoundationEssentials takes 1.0 µs
-/// to read a time instead of 0.2, and reads 30 February as 2 March.
+/// It is encoded in RFC 3339, always in UTC and with three decimals, as in `2026-11-21T10:00:00.123Z`, so that equal
+/// times have equal bytes.
+///
+/// The type has its own parser and formatter, because each booking needs them many times. FoundationEssentials takes
+/// 1.0 µs instead of 0.2 µs to parse a time, and reads 30 February as 2 March.
 public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringConvertible {
     /// Milliseconds since 1970-01-01T00:00:00Z without leap seconds, in the years 0000 to 9999.
     public let milliseconds: Int64
@@ -14,14 +16,16 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
     /// The latest time, the end of the year 9999.
     public static let latest = Timestamp(milliseconds: .max)
 
-    /// Times outside of the years 0000 to 9999 become the nearest inside.
+    /// Creates a time from milliseconds since 1970-01-01T00:00:00Z, clamped to the years 0000 to 9999.
     public init(milliseconds: Int64) {
         self.milliseconds = min(max(milliseconds, -62_167_219_200_000), 253_402_300_799_999)
     }
 
-    /// Reads RFC 3339's `date-time`, with any offset and with `T` and `Z` in either case. Decimals past the
-    /// milliseconds are dropped. A leap second, valid only at 23:59:60 UTC, reads as the last millisecond before it.
-    /// Nil for any other text, for days that do not exist, and for times outside of the years 0000 to 9999 in UTC.
+    /// Parses an RFC 3339 `date-time` with any UTC offset. Fails for any other text, for a date that does not exist,
+    /// and for a time outside the years 0000 to 9999 in UTC.
+    ///
+    /// `T` and `Z` may be in lower case. Decimals beyond milliseconds are dropped. A leap second is valid only at
+    /// 23:59:60 UTC, and becomes 23:59:59.999.
     public init?(_ text: String) {
         var rest = DateScanner(text)
         guard let year = rest.number(4), rest.take("-"), let month = rest.number(2), rest.take("-"),
@@ -38,37 +42,38 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
         guard milliseconds == exact else { return nil }
     }
 
-    /// The present, by the machine's clock.
+    /// The current time by the system clock.
     public static var now: Timestamp {
         Timestamp(milliseconds: Int64(Date().timeIntervalSince1970 * 1000))
     }
 
-    /// Whole seconds since 1970-01-01T00:00:00Z, as in AMQP; 0 for times before.
+    /// The whole seconds since 1970-01-01T00:00:00Z, as in AMQP's `timestamp`; 0 for earlier times.
     public var unixSeconds: UInt64 { UInt64(max(0, milliseconds / 1000)) }
 
-    /// The time `seconds` later, or earlier when negative.
+    /// Returns the time that is `seconds` later, or earlier for a negative number. The result is clamped to the years
+    /// 0000 to 9999.
     public func advanced(bySeconds seconds: Int) -> Timestamp {
         Timestamp(milliseconds: milliseconds + Int64(seconds.clampedToCalendar) * 1000)
     }
 
-    /// RFC 3339 in UTC with three decimals.
+    /// The time in RFC 3339, in UTC and with three decimals, such as `2026-11-21T10:00:00.123Z`.
     public var description: String {
         var bytes = ByteBuffer(capacity: 24)
         bytes.append(self)
         return bytes.text
     }
 
-    /// Orders by time.
+    /// Returns whether `left` is earlier than `right`.
     public static func < (left: Timestamp, right: Timestamp) -> Bool { left.milliseconds < right.milliseconds }
 
-    /// Throws for a string that is no RFC 3339 time.
+    /// Decodes an RFC 3339 string, and throws for any other value.
     public init(from decoder: any Decoder) throws {
         let text = try decoder.singleValueContainer().decode(String.self)
         guard let time = Timestamp(text) else { throw JSONDecoding.Mismatch(field: "", expected: "a time") }
         self = time
     }
 
-    /// Encodes ``description``.
+    /// Encodes the time as an RFC 3339 string in UTC.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(description)
@@ -76,7 +81,7 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
 }
 
 extension ByteBuffer {
-    /// RFC 3339 in UTC with three decimals.
+    /// Appends a time in RFC 3339, in UTC and with three decimals.
     mutating func append(_ timestamp: Timestamp) {
         let days = timestamp.milliseconds.floorDivided(by: 86_400_000)
         let time = UInt(timestamp.milliseconds - days * 86_400_000)
@@ -92,7 +97,7 @@ extension ByteBuffer {
         append(UInt8(ascii: "Z"))
     }
 
-    /// `yyyy-MM-dd`.
+    /// Appends a date as `yyyy-MM-dd`.
     mutating func append(_ day: Day) {
         append(decimal: UInt(day.year), digits: 4)
         append(UInt8(ascii: "-"))
@@ -111,20 +116,20 @@ extension BinaryInteger {
 }
 
 extension Int {
-    /// Clamped to the seconds of the whole calendar, so that sums of times can't overflow.
+    /// A number of seconds, clamped to slightly more than 10,000 years, so that adding it to a time cannot overflow.
     var clampedToCalendar: Int { Swift.min(Swift.max(self, -400_000_000_000), 400_000_000_000) }
 }
 
-/// A day of the proleptic Gregorian calendar, `2026-11-21` on the wire.
+/// A date in the proleptic Gregorian calendar, without a time zone. It is encoded as a string such as `2026-11-21`.
 public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConvertible {
-    /// 0000 to 9999.
+    /// The year, 0 to 9999.
     public let year: Int
-    /// 1 to 12.
+    /// The month, from 1 for January to 12 for December.
     public let month: Int
-    /// 1 to 31.
+    /// The day of the month, 1 to 31.
     public let day: Int
 
-    /// Nil for a day that does not exist.
+    /// Creates a date. Fails if the date does not exist, or if the year is outside 0 to 9999.
     public init?(year: Int, month: Int, day: Int) {
         guard 0...9999 ~= year, 1...12 ~= month, 1...Self.length(ofMonth: month, in: year) ~= day else { return nil }
         self.year = year
@@ -132,7 +137,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         self.day = day
     }
 
-    /// Reads `yyyy-MM-dd`, exactly ten ASCII characters; nil for everything else and for days that do not exist.
+    /// Parses exactly the form `yyyy-MM-dd`. Fails for any other text, and for a date that does not exist.
     public init?(_ text: String) {
         var digits = DateScanner(text)
         guard let year = digits.number(4), digits.take("-"), let month = digits.number(2), digits.take("-"),
@@ -141,16 +146,16 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         self.init(year: year, month: month, day: day)
     }
 
-    /// The day of a time where the clocks are `secondsFromGMT` ahead of UTC; the calendar's first or last day for times
-    /// outside of it.
+    /// Creates the date that a time has in a zone that is `secondsFromGMT` ahead of UTC. The result is clamped to the
+    /// years 0000 to 9999.
     public init(of time: Timestamp, secondsFromGMT: Int = 0) {
         let local = Timestamp(milliseconds: time.milliseconds + Int64(secondsFromGMT.clampedToCalendar) * 1000)
         self.init(daysSince1970: Int(local.milliseconds.floorDivided(by: 86_400_000)))
     }
 
-    /// The number of days from 1970-01-01; negative before.
+    /// The number of days since 1970-01-01; negative for earlier dates.
     public var daysSince1970: Int {
-        // Years begin in March here, so that the leap day is a year's last (Howard Hinnant, "days_from_civil").
+        // This is Howard Hinnant's `days_from_civil`. It starts each year in March, so that the leap day comes last.
         let shifted = month > 2 ? year : year - 1
         let era = shifted.floorDivided(by: 400)
         let yearOfEra = shifted - era * 400
@@ -158,7 +163,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         return era * 146_097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719_468
     }
 
-    /// The inverse of ``daysSince1970``, which must lie in the years 0 to 9999.
+    /// Creates the date with this ``daysSince1970``. The date must be in the years 0 to 9999.
     init(daysSince1970 days: Int) {
         let shifted = days + 719_468
         let era = shifted.floorDivided(by: 146_097)
@@ -171,7 +176,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
     }
 
-    /// The last day of its month.
+    /// The last day of the month that contains this date.
     public var lastOfMonth: Day { advanced(by: Self.length(ofMonth: month, in: year) - day) }
 
     private static func isLeapYear(_ year: Int) -> Bool { year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) }
@@ -184,33 +189,33 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
         }
     }
 
-    /// `yyyy-MM-dd`.
+    /// The date as `yyyy-MM-dd`, such as `2026-11-21`.
     public var description: String {
         var bytes = ByteBuffer(capacity: 24)
         bytes.append(self)
         return bytes.text
     }
 
-    /// The earlier day is the lesser one.
+    /// Returns whether `left` is earlier than `right`.
     public static func < (left: Day, right: Day) -> Bool {
         (left.year, left.month, left.day) < (right.year, right.month, right.day)
     }
 
-    /// Throws for a string that is no day.
+    /// Decodes a string of the form `yyyy-MM-dd`, and throws for any other value.
     public init(from decoder: any Decoder) throws {
         let text = try decoder.singleValueContainer().decode(String.self)
         guard let day = Day(text) else { throw JSONDecoding.Mismatch(field: "", expected: "a date") }
         self = day
     }
 
-    /// Encodes ``description``.
+    /// Encodes the date as a string of the form `yyyy-MM-dd`.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(description)
     }
 }
 
-/// Reads fixed-width numbers and punctuation from the front of a text.
+/// Scans the fixed-width numbers and the punctuation of a date or time, from left to right.
 struct DateScanner {
     private let text: [UInt8]
     private var position = 0
@@ -221,7 +226,7 @@ struct DateScanner {
 
     private var current: UInt8? { position < text.count ? text[position] : nil }
 
-    /// A number of exactly so many digits.
+    /// Scans a number of exactly `digits` digits.
     mutating func number(_ digits: Int) -> Int? {
         var result = 0
         for _ in 0..<digits {
@@ -243,7 +248,8 @@ struct DateScanner {
         return true
     }
 
-    /// The decimals after a point, 0 when there is no point; nil for a point without digits.
+    /// Scans an optional fraction of a second. Returns 0 if there is no decimal point, and nil for a point without
+    /// digits.
     mutating func milliseconds() -> Int? {
         guard take(".") else { return 0 }
         guard let tenths = digit() else { return nil }
@@ -253,7 +259,7 @@ struct DateScanner {
         return tenths * 100 + (hundredths ?? 0) * 10 + (thousandths ?? 0)
     }
 
-    /// An offset in minutes east of UTC.
+    /// Scans `Z` or a UTC offset, and returns it in minutes east of UTC.
     mutating func offset() -> Int? {
         if take("Z") || take("z") { return 0 }
         let isWest = current == UInt8(ascii: "-")

@@ -16,13 +16,12 @@ package struct TripLeg: Hashable, Sendable {
 
     package func endsBefore(_ next: TripLeg) -> Bool { (arrivesAt ?? departsAt) < next.departsAt }
 
-    /// A passenger's seat on a leg.
-    /// - `sold`: the departure with which the leg was first sold, which tells its place in the trip.
-    /// - `isMoved`: whether the passenger has just got this flight.
+    /// A passenger's seat on a leg. `sold` is the departure time with which the leg was first sold, and determines the
+    /// leg's position in the trip. `isMoved` is true if the passenger has just been moved to this flight.
     package typealias Seat = (passenger: String?, leg: TripLeg, sold: Timestamp, isMoved: Bool)
 
-    /// The pairs of a moved leg and another leg that a passenger can no longer take in the order in which they were
-    /// sold. The seats of one passenger are those with the same name.
+    /// Returns the pairs of legs that a passenger can no longer take in the order in which they were sold. Only pairs
+    /// with a moved leg are checked. Seats belong to the same passenger if they have the same name.
     package static func outOfOrder(_ seats: [Seat]) -> [(earlier: TripLeg, later: TripLeg)] {
         let passengers = Dictionary(grouping: seats) { $0.passenger?.lowercased() }
         return seats.flatMap { earlier in

@@ -1,11 +1,13 @@
-// Asks for a price, books, asks for the booking, and cancels it:
+// Requests a quote, books, fetches the booking, and cancels it:
 //     [FLIGHT_ID=FLIGHT] swift run booking [DESTINATION [AGE [EMAIL]]]
-// Listens to all outcomes and cancellations until Ctrl-C:
+// Listens to outcomes, changes and cancellations until Ctrl-C:
 //     swift run booking listen
 //
-// AMQP_URL names the broker, by default amqp://guest:guest@127.0.0.1:5672/. PUBLISHER is the name of your publisher's user, whose
-// durable queue `listen` consumes; without it the program listens to the outcomes of all customers.
-// Exit status: 0 done, 1 rejected or refused, 2 or more unknown: run it again with the same REQUEST_ID.
+// AMQP_URL names the broker, by default amqp://guest:guest@127.0.0.1:5672/. PUBLISHER is the name of your publisher's
+// user, whose durable queue `listen` consumes. Without PUBLISHER, the program listens to the events of all bookings.
+//
+// Exit status: 0 for success, and 1 for a rejection or refusal. A higher status means that the result is unknown: run
+// the program again with the same REQUEST_ID.
 import CarameloClient  // BookingClient
 import CarameloContract  // the messages
 import Foundation
@@ -14,7 +16,8 @@ let publisher = ProcessInfo.processInfo.environment["PUBLISHER"]
 
 do {
     let client = try BookingClient(name: publisher ?? "booking-example")
-    try await client.connect()  // without it, a wrong URL is noticed only when the time for the first answer is over
+    // Connecting is optional. Without it, an unreachable broker is reported only when the first call times out.
+    try await client.connect()
     if CommandLine.arguments.dropFirst().first == "listen" {
         if publisher == nil { try await listen(client) } else { try await consume(client) }
     } else {
@@ -26,7 +29,8 @@ do {
 }
 
 func book(_ client: BookingClient, _ arguments: [String]) async throws {
-    // Store the id with your order before you send the request. Whatever fails, send the same request again: it books once.
+    // Store the id with your order before you send the request. After any failure, send the same request again: it is
+    // booked only once.
     let request = BookingRequest(
         requestID: ProcessInfo.processInfo.environment["REQUEST_ID"] ?? UUID().uuidString.lowercased(),
         passengerName: "Juan Pérez", passengerAge: arguments.count > 1 ? Int(arguments[1]) ?? 9 : 9,
@@ -58,7 +62,7 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
     await client.close()
 }
 
-/// Also receives the events that were published while the program was not running.
+/// Consumes the publisher's durable queue, which keeps the events that are published while the program is not running.
 func consume(_ client: BookingClient) async throws {
     printLine("listening")
     try await client.consumeOutcomes { event in
@@ -72,14 +76,14 @@ func consume(_ client: BookingClient) async throws {
     }
 }
 
-/// Misses the events that are published while the program is not connected.
+/// Listens on a temporary queue, and so misses the events that are published while the program is not connected.
 func listen(_ client: BookingClient) async throws {
     let announcements = try await client.outcomes(onInterruption: report)
     printLine("listening")
     for await announcement in announcements {
-        // The stream leaves out events that this version doesn't know. A known one may still have a new status.
+        // The stream skips unknown events, but a known event may still have a status that this version cannot decode.
         guard let outcome = try? announcement.outcome() else { continue }
-        // It may come twice, with the same eventID. Of a booking's changes the one with the highest number is the latest.
+        // An event may arrive twice, with the same eventID. A booking's latest change has the highest number.
         let changed = try? JSON.decode(BookingChanged.self, from: announcement.message.body)
         printLine("\(outcome.event) \(outcome.requestID)" + (changed.map { " change \($0.change)" } ?? ""))
     }
@@ -92,7 +96,7 @@ func printLine(_ line: String) {
     fflush(nil)
 }
 
-/// An amount in hundredths, such as 395600.00.
+/// Formats an amount in minor units with two decimals, such as 395600.00.
 func amount(_ hundredths: Int) -> String {
     "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
 }
