@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-@Suite("Changes of bodies")
+@Suite("Edits of dead letters' bodies")
 struct BodyChangeTests {
     private func changed(_ text: String, _ key: String = "somebody.elses", _ set: (inout BodyChange) -> Void) throws
         -> String
@@ -11,7 +11,7 @@ struct BodyChangeTests {
         return String(decoding: try change.withFields(body(text), routingKey: key), as: UTF8.self)
     }
 
-    @Test("one field is set, and the others stay as they are spelt")
+    @Test("setting one field keeps the bytes of the other fields")
     func set() throws {
         func set(_ name: String, _ value: String) throws -> String {
             try changed(#"{ "a": 1.0, "b":"\u0041", "c" : [1, {"d":2}] }"#) { $0.set = [name: value] }
@@ -32,7 +32,7 @@ struct BodyChangeTests {
         #expect(throws: Unreadable.self) { try changed("[1]") { $0.remove = ["a"] } }
     }
 
-    @Test("a number is a text where the rule of the field wants one")
+    @Test("a number is set as a string if the field requires a string")
     func texts() throws {
         let request =
             #"{"request_id":5,"passenger_name":"Sara","passenger_age":2,"email":"s@example.com","destination":"Cali"}"#
@@ -43,10 +43,10 @@ struct BodyChangeTests {
         #expect(try set(["request_id": "7", "passenger_age": "9"]).contains(#""passenger_age":9"#))
         #expect(try set(["request_id": "7", "flight_id": "9301"]).contains(#""flight_id":"9301""#))
         #expect(try set(["request_id": "7", "has_pet": "true"]).contains(#""has_pet":true"#))
-        // No text would be right either; and nobody is called null.
+        // A value stays JSON if a string would be invalid too, and `null` never becomes a string.
         #expect(try set(["request_id": "7", "passenger_age": "900"]).contains(#""passenger_age":900"#))
         #expect(try set(["request_id": "7", "passenger_name": "null"]).contains(#""passenger_name":null"#))
-        // Of an event only the first wrong field is known.
+        // Validating an event reports only its first invalid field, but both fields must be fixed.
         let event = json(
             CandyAccounted(
                 requestID: "r", bookingNumber: 1, destination: "Cali", count: 3, cost: 9,
@@ -56,7 +56,7 @@ struct BodyChangeTests {
     }
 }
 
-@Suite("What senders do to messages")
+@Suite("Envelopes and encodings of senders")
 struct PackagingTests {
     private let request = #"{"request_id":"r-1","destination":"Bogotá"}"#
 
@@ -72,7 +72,7 @@ struct PackagingTests {
 
     private func text(_ text: String) -> String { String(json([text]).dropFirst().dropLast()) }
 
-    @Test("envelopes and encodings are known, and the message is taken out")
+    @Test("known envelopes and encodings are detected and removed")
     func known() {
         let wide = request.utf16.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] }
         let high = request.utf16.flatMap { [UInt8($0 >> 8), UInt8(truncatingIfNeeded: $0)] }
@@ -103,7 +103,7 @@ struct PackagingTests {
     }
 
     @Test(
-        "other bodies are left alone",
+        "other bodies have no packaging",
         arguments: [
             #"{"request_id":"r-1"}"#, #"{"message":{"a":1}}"#, #"{"orderId":1}"#, "no JSON", "", "[]", "[1,2,3]",
             "12345678",
@@ -111,7 +111,7 @@ struct PackagingTests {
         ])
     func unknown(text: String) { #expect(Packaging.of(body(text)) == nil) }
 
-    @Test("the reason why a body can't be read names it")
+    @Test("the error for an unreadable body names its packaging")
     func reasons() {
         func detail(_ bytes: [UInt8]) -> String {
             do {

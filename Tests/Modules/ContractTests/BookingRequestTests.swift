@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// The rules for a booking.request, on both sides of each limit (contract, "Broker" and "Commands").
+/// The validation of `booking.request`, on both sides of each limit.
 @Suite struct BookingRequestTests {
     /// Quotes a text for JSON.
     static func quoted(_ text: String) -> String { json(text) }
@@ -145,7 +145,7 @@ import Testing
         #expect(try invalidRequest([field: raw]).problems.map(\.code) == [code])
     }
 
-    @Test("a blank name, which 0.1 took, is compared by its rules as well")
+    @Test("a request with a blank name also has the hash that release 0.1 computed")
     func blankNames() throws {
         let blank = try invalidRequest(["passenger_name": #""  ""#])
         let valid = try validRequest()

@@ -8,7 +8,7 @@ struct BundleTests {
             messageID: #"id "1""#, correlationID: nil, traceparent: nil, tracestate: "a=b", body: Array(body.utf8))
     }
 
-    @Test("give back each event as it was, whatever its texts contain")
+    @Test("return each event unchanged, whatever its strings contain")
     func roundTrip() throws {
         let parts = [
             #"{}"#, #"{"a": "} ] \" \\"}"#, #"{"b": {"c": [{"d": "\\\"{"}, [], {}]}}"#,
@@ -19,7 +19,7 @@ struct BundleTests {
         #expect(Bundle.parts(of: try #require(bodies.first)) == parts)
     }
 
-    @Test("give back an event that is no JSON, so that it spoils no other")
+    @Test("return a malformed event without affecting the other events")
     func badEvent() {
         let body = #"{"events": [{"body": {"a": 1}}, {"body": {"a" 1}}, {"body": {"a": 3}}]}"#
         let events = Bundle.parts(of: Array(body.utf8))?.map { String(decoding: $0.body, as: UTF8.self) }
@@ -27,7 +27,7 @@ struct BundleTests {
     }
 
     @Test(
-        "are told from other messages",
+        "are distinguished from other messages",
         arguments: [
             "", "{}", "[]", #"{"events": []}"#, #"{"events": [{"body": 1}]}"#, #"{"events": [{"body": {"a": "}"#,
             #"{"events": [{"body": {"a": "\"#, #"{"events": [{"body": {}}], "more": 1}"#,

@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// The other commands and their replies (contract, "Commands").
+/// Parsing and encoding of the commands other than `booking.request`, and of their replies.
 @Suite struct CommandTests {
     private static let destination =
         #"{"destination":"Leticia","base_fare":41000000,"tax":3280000,"pet_tax":6000000,"revision":7}"#

@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// Which duplicates have the same contents as the first request.
+/// The hash that distinguishes a duplicate from a different request with the same id.
 @Suite struct ContentHashTests {
     /// The hash is stored with bookings. If this test fails, duplicates of old bookings are no longer recognised.
     @Test func neverChanges() throws {
@@ -15,7 +15,7 @@ import Testing
         #expect(invalid.contentHash == 8_417_517_757_024_239_070)
     }
 
-    /// The same algorithm once more, written for this test.
+    /// Compares the hash with an independent implementation of the algorithm.
     @Test func isFNV1a() throws {
         var bytes: [UInt8] = []
         func add(_ text: String) {
@@ -53,7 +53,7 @@ import Testing
         #expect(utc.contentHash == bogota.contentHash)
     }
 
-    /// Fields can't run into each other.
+    /// The same text in two adjacent fields must not produce the same hash.
     @Test func fieldsAreDelimited() throws {
         let one = try validRequest(["flight_id": #""1""#])
         let other = try validRequest(["flight_id": nil, "expires_at": #""1970-01-01T00:00:00.001Z""#])

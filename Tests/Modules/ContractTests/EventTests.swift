@@ -2,7 +2,7 @@ import CarameloSupport
 import CarameloContract
 import Testing
 
-/// The events, to the byte (contract, "Events").
+/// The exact JSON of each event.
 @Suite struct EventTests {
     private let time = Timestamp(milliseconds: 1_795_255_200_123)
 

@@ -19,7 +19,7 @@ import Testing
         "flight.cancel.answer": CommandReply.self, "query.flights.answer": FlightList.self,
     ]
 
-    @Test("a type writes all that it has read from an example", arguments: types.keys)
+    @Test("each published example survives decoding and encoding", arguments: types.keys)
     func roundTrip(message: String) throws {
         let type: any (Codable & Sendable).Type = try #require(Self.types[message])
         let examples = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)

@@ -12,7 +12,7 @@ import Testing
         Traveller(group: group, email: email, age: 11)
     }
 
-    /// The indices of those who move.
+    /// Returns the indices of the travellers who move to a flight with `free` seats.
     private func moving(_ free: Int, _ travellers: [Traveller]) -> [Int] {
         let (shares, staying) = FlightCancel.share([free], among: Array(travellers.indices)) { travellers[$0] }
         let moving = shares[0]
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(
-        "is a preview if either name says so",
+        "is a preview if either preview or dry_run is true",
         arguments: [
             (#""dry_run": true"#, true), (#""dry_run": true, "preview": false"#, true),
             (#""preview": true, "dry_run": false"#, true), (#""dry_run": false"#, false), (#""force": true"#, false),
@@ -30,7 +30,7 @@ import Testing
     func preview(fields: String, isPreview: Bool) throws {
         let command = try FlightCancel.read(body(#"{"flight_id": "F1", \#(fields)}"#))
         #expect((command.preview == true) == isPreview)
-        // Releases that know only `preview` must understand it when it is sent on.
+        // Releases that know only `preview` must understand it when it is forwarded.
         #expect(json(command).contains(#""preview":true"#) == isPreview)
     }
 
@@ -40,7 +40,7 @@ import Testing
         #expect(problems { () throws(CommandError) in try FlightCancel.read(body(text)) } == [flag])
     }
 
-    @Test("has force only if it is asked for")
+    @Test("encodes force only if it is set")
     func force() throws {
         #expect(json(FlightCancel(flightID: "F1")) == #"{"flight_id":"F1"}"#)
         #expect(try FlightCancel.read(JSON.encode(FlightCancel(flightID: "F1", force: true))).force == true)
@@ -52,14 +52,14 @@ import Testing
         #expect((0...3).map { moving($0, travellers) } == [[], [1], [0, 2], [0, 1, 2]])
     }
 
-    @Test("takes more than nine bookings under one address for an agency's")
+    @Test("treats more than nine bookings under one address as an agency, not a family")
     func agency() {
         let travellers = [child("agency@x")] + (1...9).map { _ in adult("agency@x") }
         #expect(moving(8, travellers.dropLast()).isEmpty)
         #expect(moving(8, travellers) == Array(0..<8))
     }
 
-    @Test("does not join adults by their address, nor anybody by a missing one")
+    @Test("forms no family from adults alone, or from bookings without an address")
     func unrelatedTravellers() {
         #expect(moving(1, [adult("agency@example.com"), adult("agency@example.com")]) == [0])
         #expect(moving(1, [Traveller(group: nil, email: "a@b", age: nil), adult("a@b")]) == [0])

@@ -12,7 +12,7 @@ struct GroupTests {
         requestBody(["request_id": "\"\(id)\""].merging(more) { $1 })
     }
 
-    @Test("the requests of a group keep their order, and one that breaks a rule stays in it")
+    @Test("the requests of a group keep their order, and an invalid request stays in the group")
     func members() throws {
         let read = try BookingGroup.read(group([member("b"), member("a", ["passenger_age": "131"])]))
         #expect(read.groupID == "g-1")
@@ -47,7 +47,7 @@ struct GroupTests {
         }
     }
 
-    @Test("another member, another order and other contents make another group")
+    @Test("a group's hash depends on its members, their order and their contents")
     func hashes() throws {
         let groups = try [
             [member("a"), member("b")], [member("b"), member("a")], [member("a"), member("c")],
@@ -67,7 +67,7 @@ struct GroupTests {
         #expect(RoutingKey.publisher(in: "query.report", query: "query.report") == nil)
     }
 
-    @Test("days come in pairs")
+    @Test("from and to must be given together")
     func days() throws {
         #expect(
             problems { () throws(CommandError) in try BookingsQuery.read(body(#"{"from": "2026-01-01"}"#)) } == ["to"])

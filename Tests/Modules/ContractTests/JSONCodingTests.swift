@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// Values through JSON and back.
+/// Encoding and decoding of `Codable` values.
 @Suite struct JSONCodingTests {
     struct Everything: Codable, Equatable {
         struct Inner: Codable, Equatable {
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    /// Containers nested by hand, and two types that share one object.
+    /// Covers explicitly nested containers, and two types that encode into one object.
     @Test func nestedContainersAreClosed() {
         enum Key: String, CodingKey { case a, b, c, d }
         struct Base: Encodable {

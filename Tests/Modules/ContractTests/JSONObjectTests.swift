@@ -3,7 +3,7 @@ import CarameloRandom
 import FoundationEssentials
 import Testing
 
-/// What is a readable body and what is not (contract, "Broker" and promise 2).
+/// Which bodies the JSON parser accepts, and which it refuses.
 @Suite struct JSONObjectTests {
     @Test(arguments: [
         "{}", " \t\r\n{ } \n", #"{"a":1}"#, #"{"a":[1,{"b":[]},{}],"c":null}"#, #"{"a":1,"a":2}"#, #"{"":0}"#,
@@ -28,7 +28,7 @@ import Testing
         #expect(reason(body(text)) == .notJSONObject)
     }
 
-    /// JSON readers that guess the encoding take these for objects.
+    /// Parsers that guess the encoding would accept these bodies.
     @Test func otherEncodingsAreRefused() {
         let text = #"{"request_id":"r"}"#
         for isBigEndian in [false, true] {

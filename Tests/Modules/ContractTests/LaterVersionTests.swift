@@ -4,14 +4,14 @@ import Testing
 
 @Suite("Reasons and codes of later versions")
 struct LaterVersionTests {
-    /// Reads a text, which must be written again as it came.
+    /// Decodes a text, and checks that encoding the value reproduces the text.
     private func read<Value: Codable>(_ text: String, as type: Value.Type) throws -> Value {
         let value = try JSON.decode(type, from: body(text))
         #expect(json(value) == text)
         return value
     }
 
-    @Test("are read in an outcome, and are not taken for the reason of its group")
+    @Test("are read in an outcome, and are not replaced by the reason group")
     func outcome() throws {
         var sent = BookingOutcome(status: .rejected, requestID: "r", bookingNumber: 1, occurredAt: .now)
         sent.reason = .expired
@@ -23,7 +23,7 @@ struct LaterVersionTests {
         #expect(outcome.problems?.map(\.code) == [nil] && outcome.problems?.map(\.rawCode) == ["blocked"])
     }
 
-    @Test("are read in a refusal, which stays one")
+    @Test("are read in a refusal, which is still decoded as a refusal")
     func refusal() throws {
         let text = #"{"ok":false,"code":"on_strike","detail":"until Monday"}"#
         let reply = try read(text, as: CommandReply.self)
@@ -41,7 +41,7 @@ struct LaterVersionTests {
         #expect(quote.reason == .invalidRequest && quote.rawReason == "no_pets")
     }
 
-    @Test("are read in a change, a group's answer and a comment")
+    @Test("are read in a change, a group's reply and a comment")
     func others() throws {
         let changed = BookingChanged(
             .sample(1), at: .now, departsAt: nil, change: 1, reason: .requested, before: .init())

@@ -1,8 +1,8 @@
 import CarameloContract
 
-/// Outcomes as booking-intake makes them of stored bookings.
+/// Builds outcomes as booking-intake builds them from stored bookings.
 extension BookingOutcome {
-    /// `booking.rejected` of a request that breaks no rule but can't be booked.
+    /// Returns `booking.rejected` for a valid request that cannot be booked.
     static func rejected(
         _ request: BookingRequest, reason: Reason, bookingNumber: Int, at time: Timestamp
     ) -> BookingOutcome {
@@ -18,7 +18,7 @@ extension BookingOutcome {
         return outcome
     }
 
-    /// `booking.rejected` of a request that breaks a rule; its invalid fields are left out.
+    /// Returns `booking.rejected` for an invalid request. The invalid fields are omitted.
     static func rejected(
         _ request: ReceivedRequest, bookingNumber: Int, at time: Timestamp
     ) -> BookingOutcome {

@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// The price and what follows from it (contract, "The price" and "Loyalty").
+/// The calculation of prices and loyalty points.
 @Suite struct PriceTests {
     @Test func publishedExample() {
         let price = Price.of(baseFare: 32_000_000, tax: 2_560_000, petTax: 5_000_000, hasPet: true, hasPromotion: false)

@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-/// Queries and their replies (contract, "Queries").
+/// Parsing of queries, and encoding of their replies.
 @Suite struct QueryTests {
     @Test func queriesAreRead() throws {
         #expect(try BookingQuery.read(body(#"{"request_id":"r-1"}"#)) == BookingQuery(requestID: "r-1"))

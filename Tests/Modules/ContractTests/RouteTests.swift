@@ -27,7 +27,7 @@ struct RouteTests {
 
     @Test("has the keys that the client uses for each type")
     func clientKeys() {
-        // The client has methods of their own for these, or only our programs send them.
+        // These routes have dedicated client methods, or only Caramelo's own programs send them.
         let others =
             ["booking.request", "booking.group", "trip.exchange"]
             + ["query.settled", "query.alike", "query.opinions", "query.revenue"]

@@ -4,20 +4,22 @@ import Testing
 
 @Suite("Names of fields")
 struct SpellingTests {
-    @Test("another spelling is the field", arguments: ["hasPet", "HasPet", "HAS_PET", "has-pet", "Has Pet", "has.pet"])
+    @Test(
+        "an alternative spelling sets the field",
+        arguments: ["hasPet", "HasPet", "HAS_PET", "has-pet", "Has Pet", "has.pet"])
     func spelling(name: String) throws {
         let request = try BookingRequest.read(requestBody([name: "true"]))
         #expect(request.valid?.hasPet == true && request.ignored.isEmpty)
         #expect(try request.contentHash == validRequest(["has_pet": "true"]).contentHash)
     }
 
-    @Test("the field itself wins, even if it is null", arguments: ["false", "null"])
+    @Test("the exact name wins, even if its value is null", arguments: ["false", "null"])
     func exact(value: String) throws {
         let request = try BookingRequest.read(requestBody(["has_pet": value, "hasPet": "true", "has_pett": "true"]))
         #expect(request.valid?.hasPet == false && request.ignored == ["hasPet", "has_pett"])
     }
 
-    @Test("two other spellings must agree")
+    @Test("two alternative spellings must agree")
     func twice() throws {
         #expect(try validRequest(["passenger_age": nil, "passengerAge": "7", "PassengerAge": "7.0"]).passengerAge == 7)
         for other in ["false", "null"] {
@@ -30,12 +32,12 @@ struct SpellingTests {
         #expect(error?.detail == "request_id appears in several spellings, with different values")
     }
 
-    @Test("a wrong value in another spelling is a problem of the field")
+    @Test("an invalid value in an alternative spelling is reported under the exact name")
     func wrong() throws {
         #expect(try invalidRequest(["flightId": "7"]).problems.map(\.field) == ["flight_id"])
     }
 
-    @Test("every kind of reader takes them")
+    @Test("every kind of message accepts alternative spellings")
     func readers() throws {
         let member = #""passengerName": "A", "passengerAge": 1, "E-Mail": "a@b", "Destination": "Cali", "hasPet": true"#
         let group = try BookingGroup.read(
@@ -53,7 +55,7 @@ struct SpellingTests {
     }
 
     @Test(
-        "an envelope's own id is not ours",
+        "an envelope's id is not taken for the request id",
         arguments: [
             #"{"requestId": "e", "messageType": [], "message": {"order": "a"}}"#,
             #"{"requestId": "e", "messageType": [], "message": null}"#,
@@ -65,13 +67,13 @@ struct SpellingTests {
         #expect(throws: Unreadable.self) { try BookingCancel.read(body(text)) }
     }
 
-    @Test("a request with an object of its sender's own is no envelope")
+    @Test("a request with the sender's metadata object is not mistaken for an envelope")
     func metadata() throws {
         let request = try validRequest(["request_id": nil, "requestId": #""a""#, "trace": #"{"request_id": "t"}"#])
         #expect(request.requestID == "a")
     }
 
-    @Test("a reply lists so few and so short names that it fits")
+    @Test("the ignored names are limited so that the reply fits into a message")
     func bounded() {
         let names = (0..<5_000).map { "\($0)" + String(repeating: "\u{1}", count: 500) }
         let reply = CommandReply.done.ignoring(names)
@@ -80,7 +82,7 @@ struct SpellingTests {
         #expect(json(CustomerForgotten(email: "a@b", bookings: 1)) == #"{"email":"a@b","bookings":1}"#)
     }
 
-    @Test("a dead letter's diagnosis blames other spellings only where they are not read")
+    @Test("a dead letter's diagnosis names alternative spellings only if the message type refuses them")
     func diagnosis() {
         let text = body(#"{"passengerName": "A"}"#)
         #expect(BodyCheck.packaging(of: text, routingKey: "booking.request") == nil)

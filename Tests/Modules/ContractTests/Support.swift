@@ -4,10 +4,10 @@ import Testing
 /// The bytes of a JSON text.
 func body(_ text: String) -> [UInt8] { Array(text.utf8) }
 
-/// The JSON text a value becomes.
+/// Encodes a value as JSON text.
 func json<T: Encodable>(_ value: T) -> String { String(decoding: JSON.encode(value), as: UTF8.self) }
 
-/// A booking.request that keeps every rule, with some members replaced by raw JSON, or left out where nil is given.
+/// Returns a valid `booking.request` in which `replaced` overrides members with raw JSON, or omits them for nil.
 func requestBody(_ replaced: [String: String?] = [:]) -> [UInt8] {
     var members: [String: String] = [
         "request_id": #""r-1""#, "passenger_name": #""Juan Pérez""#, "passenger_age": "9",
@@ -18,20 +18,20 @@ func requestBody(_ replaced: [String: String?] = [:]) -> [UInt8] {
     return body("{\(text)}")
 }
 
-/// The request of a body that must be valid.
+/// Parses `requestBody(replaced)`, and requires the request to be valid.
 func validRequest(_ replaced: [String: String?] = [:]) throws -> BookingRequest {
     let received = try BookingRequest.read(requestBody(replaced))
     return try #require(received.valid, "\(received.problems)")
 }
 
-/// The request of a body that must break a rule and be answerable.
+/// Parses `requestBody(replaced)`, and requires the request to be invalid but to have a valid id.
 func invalidRequest(_ replaced: [String: String?] = [:]) throws -> ReceivedRequest {
     let received = try BookingRequest.read(requestBody(replaced))
     try #require(received.valid == nil, "\(replaced)")
     return received
 }
 
-/// Why a body is unreadable; nil when it is not.
+/// Returns why a body is unreadable; nil if it is readable.
 func reason(_ body: [UInt8]) -> Unreadable.Reason? {
     do {
         _ = try JSON.object(body)
@@ -41,7 +41,7 @@ func reason(_ body: [UInt8]) -> Unreadable.Reason? {
     }
 }
 
-/// The fields with problems of what `read` throws; nil when it throws nothing, empty when the body is unreadable.
+/// Returns the invalid fields that `read` reports: nil if it succeeds, and an empty list if the body is unreadable.
 func problems<T>(_ read: () throws(CommandError) -> T) -> [String]? {
     do {
         _ = try read()

@@ -15,7 +15,7 @@ import Testing
         .map(\.key)
         .filter { $0 != RoutingKey.queryOpinions && $0 != RoutingKey.queryQuote }
 
-    @Test("a table has the fields of its schema and of its type, and writes what it has read", arguments: keys)
+    @Test("a table has the fields of its schema and of its type, and round-trips the examples", arguments: keys)
     func agrees(message: String) throws {
         let type: any FieldTable.Type = try #require(RouteTable.find(message)?.route.type as? any FieldTable.Type)
         try check(type, message)

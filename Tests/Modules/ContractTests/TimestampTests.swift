@@ -9,7 +9,7 @@ import Testing
     import Darwin
 #endif
 
-/// Times and days, against the C library's calendar.
+/// Parsing and formatting of times and dates, compared with the C library's calendar.
 @Suite struct TimestampTests {
     @Test(
         arguments: [

@@ -45,7 +45,7 @@ struct ZoneTests {
         }
     }
 
-    @Test("only IANA names are zones of places, and a damaged file is no zone")
+    @Test("only IANA names are accepted, and a truncated zone file is refused")
     func unusable() throws {
         let names = [
             "", "Europe", "Europe/", "Europe//Madrid", "europe/madrid", "localtime", "posix/UTC", "zone.tab",
