@@ -51,7 +51,7 @@ final class Answerer: Sendable {
     private func answer(_ query: AskQuery) async throws(ClientError) -> Response {
         let questions = query.before + [query.question]
         let language = query.language.flatMap(Language.init) ?? Language.of(questions)
-        let wording = Wording(words: Words(language: language), today: clock.day(of: .now))
+        let wording = Wording(words: LocalizedFormatter(language: language), today: clock.day(of: .now))
         let list = try await services.destinations()
         let destinations = list?.destinations.map(\.destination) ?? []
         let currency = list.map { Currency(known: $0.currency) } ?? currencyMismatch.own
@@ -87,7 +87,7 @@ final class Answerer: Sendable {
     private func today(atOriginOf request: Request, in list: DestinationList?) -> Day {
         guard case .price(let price) = request else { return clock.day(of: .now) }
         let origin = list?.destinations.first { $0.destination == price.origin }
-        return clock.ofPlace(in: origin?.timeZone).day(of: .now)
+        return clock.forAirport(in: origin?.timeZone).day(of: .now)
     }
 
     /// Sends the queries for a request, follows exchanged bookings, and fetches further pages of flights if needed.

@@ -12,7 +12,7 @@ extension Delivery {
     private static let redeliveredHeader = "caramelo-redelivered"
 
     /// Whether the event comes from the exchange for bundles, and so may share its message with other events.
-    var mayBeBundled: Bool { !isFromOurselves && exchange == Exchange.eventBundles }
+    var mayBeBundled: Bool { !isFromDefaultExchange && exchange == Exchange.eventBundles }
 
     /// Returns the event as a separate message, to be published at the end of a queue.
     /// - Parameter target: the queue; nil for the queue that the event came from.
@@ -29,5 +29,7 @@ extension Delivery {
     var requeued: Disposition { isRedelivered ? .done([unbundled()]) : .requeue }
 
     /// Whether the event was delivered to a replica before, so that its mail may already have been sent.
-    var mayHaveBeenSent: Bool { isRedelivered || (isFromOurselves && message.headers[Self.redeliveredHeader] != nil) }
+    var mayHaveBeenSent: Bool {
+        isRedelivered || (isFromDefaultExchange && message.headers[Self.redeliveredHeader] != nil)
+    }
 }

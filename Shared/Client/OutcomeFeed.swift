@@ -108,7 +108,7 @@ private struct OutcomeFeed: ConnectionRole {
     }
 
     /// Ends the stream, and with it the connection. Reconnecting would silently miss events.
-    mutating func lose(_ error: AMQPError?) {
+    mutating func connectionClosed(_ error: AMQPError?) {
         if isOpen { stream.finish(throwing: error.map(ClientError.init)) }
     }
 }

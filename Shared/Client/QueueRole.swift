@@ -39,7 +39,7 @@ struct QueueRole: ConnectionRole {
         }
     }
 
-    mutating func lose(_: AMQPError?) { generation += 1 }
+    mutating func connectionClosed(_: AMQPError?) { generation += 1 }
 
     /// Whether the message was delivered on the open connection. Otherwise the broker delivers the message again.
     func isCurrent(_ delivery: Delivery) -> Bool { delivery.generation == generation }

@@ -20,5 +20,5 @@ extension LocalClock {
     /// Returns the zone of an origin or a destination. If `zone` is nil or unknown, returns this clock, which should be
     /// the installation's clock.
     /// - Parameter zone: an IANA name, such as a flight's `origin_time_zone`.
-    package func ofPlace(in zone: String?) -> LocalClock { zone.flatMap(Self.named) ?? self }
+    package func forAirport(in zone: String?) -> LocalClock { zone.flatMap(Self.named) ?? self }
 }

@@ -46,7 +46,7 @@ package final class Collector: Sendable {
     package static let hint = "needs opentelemetry-proto, which can't be installed from PyPI"
 
     /// Whether the collector is installed, or can be.
-    package static let isThere: Bool = {
+    package static let isInstalled: Bool = {
         if !TestEnvironment.hasServers { return false }
         let installer = try? ChildProgram(command + ["install"], errors: .standardError)
         return installer?.waitUntilEnd() == 0

@@ -2,7 +2,7 @@ import Foundation
 
 /// A PgBouncer in front of the shared PostgreSQL, with few sessions for each database.
 package struct Pooler: Sendable {
-    package static let isThere = FileManager.default.isExecutableFile(atPath: program)
+    package static let isInstalled = FileManager.default.isExecutableFile(atPath: program)
     package static let hint = "needs PgBouncer (Debian: pgbouncer)"
     private static let program = "/usr/sbin/pgbouncer"
 

@@ -81,7 +81,8 @@ struct ChatServer: Sendable {
             if let key = server.key { headers.append("Authorization: Bearer \(key)") }
             do throws(HTTPClient.Failure) {
                 let client = try HTTPClient(
-                    seconds: seconds, largestAnswer: ChatServer.maxResponseSize, headers: headers, files: server.files,
+                    seconds: seconds, maxResponseSize: ChatServer.maxResponseSize, headers: headers,
+                    files: server.files,
                     isDirect: false)
                 return try client.ask(server.url, posting: body)
             } catch {

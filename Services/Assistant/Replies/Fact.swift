@@ -52,7 +52,7 @@ struct Fact: Sendable {
         default: break
         }
         var fact = self
-        fact.localDepartures = departures.map { clock.ofPlace(in: $0.zone).wallTime($0.time) }
+        fact.localDepartures = departures.map { clock.forAirport(in: $0.zone).wallTime($0.time) }
         return fact
     }
 

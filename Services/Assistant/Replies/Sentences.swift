@@ -9,7 +9,7 @@ struct Sentences {
     /// The currency of all amounts, as stored in booking-intake's database. Not every reply names a currency.
     let currency: Currency
 
-    var words: Words { wording.words }
+    var words: LocalizedFormatter { wording.words }
 
     func localized(_ english: String, _ spanish: String) -> String { wording.localized(english, spanish) }
 
@@ -86,7 +86,7 @@ struct Sentences {
             return localized("Booking \(id) is still pending.", "La reserva \(id) todavía está pendiente.")
         case .decided(let outcome):
             let place = outcome.destination ?? ""
-            switch outcome.standing {
+            switch outcome.displayStatus {
             case .confirmed:
                 let price = money(outcome.totalPrice ?? 0)
                 let text = localized(

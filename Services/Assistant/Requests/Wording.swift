@@ -4,7 +4,7 @@ import CarameloLanguages
 /// Phrases a request as a question, for the reply's `understood` and `suggestions` fields. Parsing that question must
 /// produce the same request.
 struct Wording {
-    let words: Words
+    let words: LocalizedFormatter
     let today: Day
 
     func localized(_ english: String, _ spanish: String) -> String {

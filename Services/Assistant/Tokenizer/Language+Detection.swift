@@ -16,6 +16,8 @@ extension Language {
     private func has(_ word: String) -> Bool {
         let days = self == .spanish ? ["ayer", "hoy", "manana", "pasado"] : ["yesterday", "today", "tomorrow", "last"]
         return FunctionWords.has(word, in: self) || Vocabulary.entry(of: word)?.language == self || days.contains(word)
-            || Words.monthNumbers[word].map { Words(language: self).name(ofMonth: $0).lowercased() } == word
+            || LocalizedFormatter.monthNumbers[word].map {
+                LocalizedFormatter(language: self).name(ofMonth: $0).lowercased()
+            } == word
     }
 }

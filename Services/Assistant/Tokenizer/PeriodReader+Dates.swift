@@ -5,8 +5,9 @@ import CarameloLanguages
 extension PeriodReader {
     /// The month numbers by name. Only English abbreviations are recognised, because the Spanish abbreviations `ago`
     /// and `set` are English words.
-    private static let months = (1...12).reduce(into: Words.monthNumbers.merging(["sept": 9]) { $1 }) { months, month in
-        months[Words(language: .english).name(ofMonth: month).prefix(3).lowercased()] = month
+    private static let months = (1...12).reduce(into: LocalizedFormatter.monthNumbers.merging(["sept": 9]) { $1 }) {
+        months, month in
+        months[LocalizedFormatter(language: .english).name(ofMonth: month).prefix(3).lowercased()] = month
     }
     private static let weekdays = numbered(
         "lunes monday,martes tuesday,miercoles wednesday,jueves thursday,viernes friday,sabado saturday,domingo sunday")

@@ -19,8 +19,8 @@ struct Backfill: Sendable {
         return zip(batch, stored).map { record, booking -> Disposition in
             let delivery = record.delivery
             guard let booking else {
-                if !record.message.problems.isEmpty { return .answer(delivery, .invalid(record.message.problems)) }
-                return .answer(
+                if !record.message.problems.isEmpty { return .reply(delivery, .invalid(record.message.problems)) }
+                return .reply(
                     delivery, .failed(.requestIDReused, "this request_id is already used by another booking"))
             }
             let isNew = new.remove(booking.requestID) != nil

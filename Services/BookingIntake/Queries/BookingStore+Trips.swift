@@ -22,7 +22,7 @@ extension BookingStore {
         guard members.count > 1 else { return nil }
         let transaction = try await transactionTime(of: booking, upTo: time)
         let changes = try await changes(of: members.map(\.number), at: transaction)
-        var notices: [Int: TripMember.News] = [:]
+        var notices: [Int: TripMember.Notice] = [:]
         for member in members {
             notices[member.number] = member.notice(at: transaction, changes: changes[member.number] ?? [])
         }
@@ -35,7 +35,7 @@ extension BookingStore {
             let state = notice == nil ? .mailed : (states[member.number] ?? .unmailed)
             var entry = TripMember(requestID: member.requestID, state: member.status == .pending ? .pending : state)
             entry.version = member.latest?.version
-            entry.news = notice
+            entry.notice = notice
             entry.outOfOrder = conflicts[member.number]?.first
             return entry
         }
@@ -70,7 +70,7 @@ extension BookingStore {
     }
 
     /// The final result that notifier has reported for each notice's mail, by booking number.
-    private func mailStates(of notices: [Int: TripMember.News]) async throws -> [Int: TripMember.State] {
+    private func mailStates(of notices: [Int: TripMember.Notice]) async throws -> [Int: TripMember.State] {
         let input = [
             InputColumn("number", "bigint", .ints(notices.map(\.key))),
             InputColumn("event_id", "text", .texts(notices.map(\.value.eventID))),

@@ -27,7 +27,7 @@ struct FlightSearch: Sendable {
         let queries = batch.map(\.message)
         let origins = try await store.destinations(named: queries.compactMap { $0.days == nil ? nil : $0.origin })
         let searches = queries.enumerated().map { index, query in
-            let clock = clock.ofPlace(in: query.origin.flatMap { origins[$0]?.timeZone })
+            let clock = clock.forAirport(in: query.origin.flatMap { origins[$0]?.timeZone })
             return Search(
                 index: index, query: query, time: query.days.map(clock.time),
                 after: query.after.flatMap { FlightCursor($0) })

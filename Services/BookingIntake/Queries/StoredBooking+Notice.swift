@@ -18,15 +18,15 @@ extension StoredBooking {
     /// The notice about the booking for one transaction.
     /// - Parameter changes: the booking's changes in that transaction, oldest first.
     /// - Returns: nil if there is nothing to mail, which includes a booking that a later transaction has cancelled.
-    func notice(at transaction: Timestamp, changes: [StoredChange]) -> TripMember.News? {
+    func notice(at transaction: Timestamp, changes: [StoredChange]) -> TripMember.Notice? {
         guard let outcome = outcomes.last, decision?.isUnmailed != true else { return nil }
         guard outcomeTransaction == transaction else { return outcome.status == .confirmed ? notice(of: changes) : nil }
-        var notice = TripMember.News(eventID: outcome.eventID)
+        var notice = TripMember.Notice(eventID: outcome.eventID)
         if outcome.status == .rejected, hasKnownDestination { notice.destination = booking.destination }
         return notice
     }
 
-    private func notice(of changes: [StoredChange]) -> TripMember.News? {
+    private func notice(of changes: [StoredChange]) -> TripMember.Notice? {
         let ids = changes.map { change in
             BookingChanged(
                 current, at: change.changedAt, departsAt: nil, change: change.change, reason: .requested,
@@ -47,7 +47,7 @@ extension StoredBooking {
         }
         before.passengerName = before.passengerName.map { String($0.unicodeScalars.prefix(Self.maxFormerNameLength)) }
         let reasons = changes.compactMap(\.reason)
-        var notice = TripMember.News(eventID: id)
+        var notice = TripMember.Notice(eventID: id)
         notice.includedEventIDs = ids.count > 1 ? ids.dropLast() : nil
         notice.reason = reasons.contains(.flightCancelled) ? .flightCancelled : (reasons.last ?? .requested)
         notice.before = before

@@ -52,7 +52,7 @@ extension Broker {
         let body: [UInt8]
         do throws(ClientError) {
             body = try await send(
-                Query.routingKey, JSON.encode(query), by: client, timeout: isCommand ? options.commandLimit : timeout)
+                Query.routingKey, JSON.encode(query), by: client, timeout: isCommand ? options.commandTimeout : timeout)
         } catch {
             if isCommand, case .noAnswer = error { Output.error.line(Self.stillWaiting) }
             throw error

@@ -33,7 +33,7 @@ final class ErasureSearch: Sendable {
             return Self.reply(Self.unavailable, to: received)
         }
         waiting.withLock { $0.append(received) }
-        arrivals.ring()
+        arrivals.wake()
         return .done()
     }
 

@@ -61,7 +61,7 @@ extension Delivery {
     /// Whether this letter is returning from a deferral. Publishers can't forge this, because they may not use the
     /// default exchange.
     var wasDeferred: Bool {
-        isFromOurselves && message.headers["x-death"] != nil && message.headers[FailureHeader.letter] != nil
+        isFromDefaultExchange && message.headers["x-death"] != nil && message.headers[FailureHeader.letter] != nil
     }
 }
 

@@ -27,7 +27,7 @@ struct Letter: Sendable {
     /// letters from other sources can also be stored.
     init(_ message: AMQPMessage, exchange: String, routingKey: String) {
         var message = message
-        message.keepUnpublished()
+        message.saveUnpublishedProperties()
         self.message = message
         let death = message.headers.latestDeath
         let deathTime = death?["time"]?.time
@@ -128,7 +128,7 @@ extension Delivery {
     /// RabbitMQ 3.10 extends a client's value. A Caramelo queue is therefore accepted as the origin only if the queue
     /// is bound for the routing key, in which case the sender could publish to that queue anyway.
     var trusted: AMQPMessage {
-        guard message.headers["x-death"] != nil, !isFromOurselves, !Topology.isWorked(routingKey) else {
+        guard message.headers["x-death"] != nil, !isFromDefaultExchange, !Topology.isWorked(routingKey) else {
             return message
         }
         var message = message

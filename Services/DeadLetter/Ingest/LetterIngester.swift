@@ -82,7 +82,7 @@ struct LetterIngester: Sendable {
         return zip(batch, try await append(batch)).map { delivery, outcome in
             guard let opened = outcome.opened else { return .done() }
             if outcome.affected > 0 { report(opened) }
-            return .done([.event(opened, causedBy: delivery, isForUs: false)])
+            return .done([.event(opened, causedBy: delivery, isConsumedInternally: false)])
         }
     }
 
@@ -132,7 +132,7 @@ struct LetterIngester: Sendable {
     /// Returns the letter in a delivery, or `nil` for the report of a successful replay.
     /// - Parameter known: the ids of the earlier letters in the batch.
     private func letter(_ delivery: Delivery, _ known: inout Set<LetterID>) throws -> Letter? {
-        if delivery.message.type == MessageType.replayed, delivery.isFromOurselves { return nil }
+        if delivery.message.type == MessageType.replayed, delivery.isFromDefaultExchange { return nil }
         var letter = Letter(delivery.trusted, exchange: delivery.exchange, routingKey: delivery.routingKey)
         if try Self.isNeverDuplicate(delivery) && (known.contains(letter.id) || isKnown(letter)) {
             letter = letter.withRandomID

@@ -58,7 +58,7 @@ final class StoreConnection {
     /// Publishes messages. ``next(isAwaited:)`` waits for their confirms.
     func send(_ messages: [AMQPMessage], to queue: String) throws {
         for message in messages {
-            try amqp.publish(message, to: "", routingKey: queue, isMandatory: true, isHeld: true, channel: 1)
+            try amqp.publish(message, to: "", routingKey: queue, isMandatory: true, isBuffered: true, channel: 1)
             published.count += 1
             published.unconfirmed.insert(published.count)
         }

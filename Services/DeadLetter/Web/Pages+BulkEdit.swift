@@ -42,8 +42,8 @@ extension Pages {
             if let problem { alert(problem.sentence) }
             if letters > 0 {
                 form(context, "/edit", selection) {
-                    tickBox(
-                        "Unpack the message", "unpack", isTicked: submitted["unpack"] != nil,
+                    checkbox(
+                        "Unpack the message", "unpack", isChecked: submitted["unpack"] != nil,
                         explanation:
                             "from gzip, deflate, base64, JSON within a text, other character sets, and envelopes of "
                             + "MassTransit, CloudEvents and Celery; requestId becomes request_id")
@@ -109,7 +109,7 @@ extension Pages {
                     hidden(field.name, field.value)
                 }
                 if anyway || plan.skipped.contains(where: { $0.reason.hasPrefix("still not valid") }) {
-                    tickBox("Also change letters that would be invalid", "anyway", isTicked: anyway)
+                    checkbox("Also change letters that would be invalid", "anyway", isChecked: anyway)
                 }
                 reasonField(context.form["why"])
             } buttons: {

@@ -77,7 +77,7 @@ extension Pages {
             context.postForm("/letters/\(detail.letter.id)/edit") {
                 hidden("body", text)
                 reasonField()
-                if !problems.isEmpty { tickBox("Save the invalid body", "anyway", isRequired: true) }
+                if !problems.isEmpty { checkbox("Save the invalid body", "anyway", isRequired: true) }
                 actions {
                     button("Save", .primary, name: "do", value: "keep")
                     button("Continue editing", name: "do", value: "back", skipsChecks: true)

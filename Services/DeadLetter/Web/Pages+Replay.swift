@@ -35,12 +35,12 @@ extension Pages {
         HTML {
             tag("fieldset") {
                 tag("legend") { "Pace" }
-                tickBox(
-                    "Canary", "pace", "canary", isTicked: true, isOneOfSeveral: true,
+                checkbox(
+                    "Canary", "pace", "canary", isChecked: true, isRadioButton: true,
                     explanation:
                         "1, 2, 5, 20, 100, then 500 at a time, and each batch waits until all earlier letters have taken effect"
                 )
-                tickBox("All at once", "pace", "all", isOneOfSeveral: true, explanation: "as fast as the rate allows")
+                checkbox("All at once", "pace", "all", isRadioButton: true, explanation: "as fast as the rate allows")
             }
             tag("div", ["class": "row"]) {
                 field("Max letters per second", "rate", nil, ["min": "1", "max": "100000"], type: "number")

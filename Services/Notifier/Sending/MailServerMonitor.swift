@@ -109,7 +109,7 @@ final class MailServerMonitor: Sendable {
             throttled.increment()
             lastState.withLock { $0 = State() }
             progress.withLock { $0.recordThrottling(of: address, affectsAll: affectsAll) }
-        case .putOff(let reply):
+        case .deferred(let reply):
             lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
             fail(FailureScope(deferral: reply), reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)

@@ -59,7 +59,7 @@ struct MailSettings: Sendable {
     private static func sender(_ settings: Settings) throws(ConfigurationError) -> Mailbox? {
         let text = settings.text("MAIL_FROM", default: "")
         if text.isEmpty { return nil }
-        guard let sender = Mailbox(text), !sender.address.isBeyondASCII else {
+        guard let sender = Mailbox(text), !sender.address.needsSMTPUTF8 else {
             throw ConfigurationError(
                 "MAIL_FROM", "'\(text)' is neither an address like bookings@example.com nor Name <bookings@example.com>"
             )

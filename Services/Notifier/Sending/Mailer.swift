@@ -113,7 +113,7 @@ final class Mailer: Sendable {
             if wait > Self.deferralReportDelay { reports.add(notification, reason: MailReporter.deferredReason) }
             if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery, for: .throttling)) }
             return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
-        case .putOff(let reply):
+        case .deferred(let reply):
             return deferred(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let reason):

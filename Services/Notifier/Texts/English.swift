@@ -157,12 +157,12 @@ struct English: Wording {
     func time(_ time: WallTime) -> String { "\(dateAndHour(time)) (\(time.zone))" }
 
     func departure(_ time: WallTime, location: String?) -> String {
-        let weekday = Words(language: .english).long(time.day).prefix { $0 != "," }
+        let weekday = LocalizedFormatter(language: .english).long(time.day).prefix { $0 != "," }
         return "\(weekday), \(dateAndHour(time))\(location.map { ", \($0) time" } ?? "") (\(time.zone))"
     }
 
     private func dateAndHour(_ time: WallTime) -> String {
-        let month = Words(language: .english).name(ofMonth: time.day.month)
+        let month = LocalizedFormatter(language: .english).name(ofMonth: time.day.month)
         return "\(month) \(time.day.day), \(time.day.year), \(time.twelveHourMinute) "
             + (time.isBeforeNoon ? "AM" : "PM")
     }

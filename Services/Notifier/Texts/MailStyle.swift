@@ -52,7 +52,7 @@ struct MailStyle: Sendable {
     var footer: [String] { footers[wording.language] ?? [] }
 
     /// The `Reply-To` address: the contact, if that is an e-mail address.
-    var replyTo: Mailbox? { contact.flatMap { Mailbox($0) }.flatMap { $0.address.isBeyondASCII ? nil : $0 } }
+    var replyTo: Mailbox? { contact.flatMap { Mailbox($0) }.flatMap { $0.address.needsSMTPUTF8 ? nil : $0 } }
 
     func time(_ time: Timestamp) -> String { wording.time(clock.wallTime(time)) }
 

@@ -63,7 +63,7 @@ struct MailText: Equatable {
         footer = style.footer
         closing = wording.closing(takesReplies: style.replyTo != nil)
         let mark =
-            switch booking.standing {
+            switch booking.displayStatus {
             case .confirmed, .rejected: ""
             case .cancelled: wording.cancelledMark + " "
             case .replaced: wording.heading(.replaced).uppercased() + ": "

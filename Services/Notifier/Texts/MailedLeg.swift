@@ -12,7 +12,9 @@ struct MailedLeg {
     static func all(of members: [Notification]) -> [MailedLeg] {
         let legs = members.grouped { member in
             let booking = member.booking
-            return [booking.standing.rawValue, booking.destination, booking.flightID, booking.departsAt?.description]
+            return [
+                booking.displayStatus.rawValue, booking.destination, booking.flightID, booking.departsAt?.description,
+            ]
         }
         return legs.map(MailedLeg.init).sorted { $0.departure < $1.departure }
     }
@@ -49,7 +51,7 @@ struct MailedLeg {
 
     /// The prefix of the section's title; nil for an ordinary confirmed leg.
     private func heading(in trip: Notification) -> TripHeading? {
-        switch first.booking.standing {
+        switch first.booking.displayStatus {
         case .rejected: return .rejected
         case .replaced: return .replaced
         case .cancelled: return trip.hasSeat(on: first.booking.flightID) ? .cancelledSeats : .cancelled

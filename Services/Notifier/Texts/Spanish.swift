@@ -155,12 +155,12 @@ struct Spanish: Wording {
     }
 
     func time(_ time: WallTime) -> String {
-        "\(Words(language: .spanish).date(time.day)), \(hour(time)) (\(time.zone))"
+        "\(LocalizedFormatter(language: .spanish).date(time.day)), \(hour(time)) (\(time.zone))"
     }
 
     func departure(_ time: WallTime, location: String?) -> String {
         let zone = location.map { ", hora de \($0)" } ?? ""
-        return "\(Words(language: .spanish).long(time.day)), \(hour(time))\(zone) (\(time.zone))"
+        return "\(LocalizedFormatter(language: .spanish).long(time.day)), \(hour(time))\(zone) (\(time.zone))"
     }
 
     private func hour(_ time: WallTime) -> String {

@@ -2,7 +2,7 @@ import CarameloContract
 
 extension BookingOutcome {
     /// Whether `trip.exchange` has cancelled the booking.
-    var isReplaced: Bool { standing == .replaced }
+    var isReplaced: Bool { displayStatus == .replaced }
 
     /// Whether the booking is confirmed, and its flight, if it has one, is still to come.
     var isUpcoming: Bool { status == .confirmed && (departsAt.map { $0 > .now } ?? true) }
@@ -47,18 +47,19 @@ extension Notification {
 
     /// Creates the notification for a trip member's event from booking-intake's description of that event.
     /// - Parameter current: the reply to `query.booking`.
-    init(_ news: TripMember.News, of current: BookingOutcome, at time: Timestamp) {
-        guard let reason = news.reason else {
+    init(_ notice: TripMember.Notice, of current: BookingOutcome, at time: Timestamp) {
+        guard let reason = notice.reason else {
             var outcome = current.withKnownDestination
-            outcome.destination = outcome.destination ?? news.destination
+            outcome.destination = outcome.destination ?? notice.destination
             self = .outcome(outcome)
             return
         }
         var booking = current
-        booking.flightID = news.after?.flightID ?? current.flightID
-        booking.departsAt = news.after?.departsAt ?? current.departsAt
+        booking.flightID = notice.after?.flightID ?? current.flightID
+        booking.departsAt = notice.after?.departsAt ?? current.departsAt
         self.init(
-            id: news.eventID, kind: .change(reason), occurredAt: time, booking: booking, before: news.before ?? .init())
+            id: notice.eventID, kind: .change(reason), occurredAt: time, booking: booking,
+            before: notice.before ?? .init())
     }
 
     /// Builds the mail about a trip. Its id depends on its contents, and not on which member's event sends it.

@@ -52,7 +52,7 @@ extension Notifications {
         of member: TripMember, _ current: BookingOutcome, for event: Notification, _ delivery: Delivery,
         at time: Timestamp
     ) -> Notification? {
-        var part = member.news.map { Notification($0, of: current, at: event.occurredAt) } ?? .outcome(current)
+        var part = member.notice.map { Notification($0, of: current, at: event.occurredAt) } ?? .outcome(current)
         let followsUpMailedMember = event.kind == .followUp && member.state == .mailed
         let id = event.kind == .resent || followsUpMailedMember ? event.id : part.id
         if event.kind == .resent {

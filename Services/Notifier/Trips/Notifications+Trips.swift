@@ -31,11 +31,11 @@ extension Notifications {
         if view.isFromEarlierRelease {
             guard event.kind == .outcome, current.status == .confirmed, view.members.count > 1 else { return nil }
         } else if event.isRepetition {
-            let requestIDs = view.members.filter { $0.news != nil || event.kind == .resent }.map(\.requestID)
+            let requestIDs = view.members.filter { $0.notice != nil || event.kind == .resent }.map(\.requestID)
             return try await send(view, about: requestIDs, for: event, delivery, by: mailer)
-        } else if view.ownNews?.eventID != event.id {
+        } else if view.ownNotice?.eventID != event.id {
             let isCancelledSince = event.booking.status == .confirmed && current.status == .cancelled
-            let isSuperseded = isCancelledSince || view.ownNews?.includedEventIDs?.contains(event.id) == true
+            let isSuperseded = isCancelledSince || view.ownNotice?.includedEventIDs?.contains(event.id) == true
             // If no later event supersedes this event, the database does not know it, for example after a restore.
             guard isSuperseded else { return nil }
             return leaveOut(event, delivery, current, because: "the mail for a later event has the current state")
@@ -48,7 +48,7 @@ extension Notifications {
 
         // booking-intake may not have stored this replica's latest reports yet.
         for (index, member) in view.members.enumerated()
-        where member.news.map({ mailedIDs.contains($0.eventID) }) == true {
+        where member.notice.map({ mailedIDs.contains($0.eventID) }) == true {
             view.members[index].state = .mailed
         }
         // A replayed event gets no retries, so it sends the mail itself after the expected wait.

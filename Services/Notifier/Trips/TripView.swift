@@ -20,7 +20,7 @@ struct TripView: Sendable {
     var isFromEarlierRelease: Bool { own?.version == nil }
 
     /// What the transaction did to the queried booking.
-    var ownNews: TripMember.News? { own?.news }
+    var ownNotice: TripMember.Notice? { own?.notice }
 
     private var own: TripMember? { members.first { $0.requestID == booking.requestID } }
 

@@ -26,7 +26,7 @@ final class MailBacklog: Sendable {
     func recordMail() {
         let wasIdle = isIdle
         state.withLock { ($0.hasNewMails, $0.lastMail) = (true, .now) }
-        if wasIdle { activity.ring() }
+        if wasIdle { activity.wake() }
     }
 
     /// Whether no mail is queued, and none has arrived for a while.

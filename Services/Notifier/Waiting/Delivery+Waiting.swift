@@ -40,7 +40,7 @@ extension Delivery {
     }
 
     private func age(ofHeader name: String) -> Duration? {
-        guard isFromOurselves, let time = message.headers[name]?.int else { return nil }
+        guard isFromDefaultExchange, let time = message.headers[name]?.int else { return nil }
         return .milliseconds(Timestamp.now.milliseconds) - .milliseconds(time)
     }
 }

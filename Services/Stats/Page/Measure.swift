@@ -66,7 +66,7 @@ enum Measure: String, CaseIterable {
         }
     }
 
-    func text(_ value: Int, _ formatter: Words) -> String {
+    func text(_ value: Int, _ formatter: LocalizedFormatter) -> String {
         isAmount ? formatter.amount(value) : formatter.count(value)
     }
 

@@ -14,7 +14,7 @@ struct PageTable {
     /// The path of the table's page. Adding the parameter `file` downloads the table.
     let path: String
     let query: Form
-    let formatter: Words
+    let formatter: LocalizedFormatter
 
     var html: HTML {
         HTML {

@@ -85,7 +85,7 @@ extension Pages {
 
     private func rejectionTable(_ current: Report, _ selection: PeriodSelection, _ context: RequestContext) -> PageTable
     {
-        let formatter = HistoryWords(language: context.language, clock: forecasts.clock)
+        let formatter = HistoryFormatter(language: context.language, clock: forecasts.clock)
         let rows: [[Spreadsheet.Cell]] = current.rejectionsByCount.map { line in
             let text =
                 line.reason == Report.unknownReason

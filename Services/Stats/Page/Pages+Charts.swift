@@ -40,7 +40,8 @@ extension Pages {
     }
 
     private func bars(
-        of measure: Measure, _ periods: [Report], _ forecast: Forecast?, _ unit: ReportUnit, _ formatter: Words
+        of measure: Measure, _ periods: [Report], _ forecast: Forecast?, _ unit: ReportUnit,
+        _ formatter: LocalizedFormatter
     ) -> [BarChart.Bar] {
         var expected: [Day: Forecast.DayRange] = [:]
         let factor = forecast.flatMap(measure.perBooking)

@@ -80,7 +80,7 @@ struct Pages: Sendable {
 }
 
 extension RequestContext {
-    var formatter: Words { Words(language: language, currency: currency) }
+    var formatter: LocalizedFormatter { LocalizedFormatter(language: language, currency: currency) }
 
     /// An amount with the code of its currency: `$1,234 COP` or `EUR 89.90`.
     func price(_ hundredths: Int) -> String { formatter.amount(hundredths) + (currency == .cop ? " \(currency)" : "") }

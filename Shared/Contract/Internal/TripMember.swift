@@ -1,7 +1,7 @@
 /// A booking that belongs to the same trip and e-mail address as a queried booking. notifier uses these members to
 /// report the changes of several bookings in one mail.
 package struct TripMember: Codable, Sendable, Equatable {
-    /// The delivery state of the mail about the member's ``News``.
+    /// The delivery state of the mail about the member's ``Notice``.
     package enum State: String, Codable, Sendable {
         /// The booking is not priced yet.
         case pending
@@ -14,7 +14,7 @@ package struct TripMember: Codable, Sendable, Equatable {
     }
 
     /// The effect of one transaction on a booking. It is omitted if a later cancellation has made it obsolete.
-    package struct News: Codable, Sendable, Equatable {
+    package struct Notice: Codable, Sendable, Equatable {
         /// The id of the event. The mail is reported under this id.
         package let eventID: String
         /// The ids of the same transaction's earlier changes to the booking, which are merged into this value.
@@ -42,7 +42,7 @@ package struct TripMember: Codable, Sendable, Equatable {
     /// The booking's ``BookingOutcome/version``; nil while the booking is pending, and in the replies of release 0.5.
     package var version: String?
     /// Nil if the transaction has not affected the booking.
-    package var news: News?
+    package var notice: Notice?
     /// The first conflict between the booking's flight and another flight of its passenger.
     package var outOfOrder: FlightConflict?
 
@@ -53,7 +53,8 @@ package struct TripMember: Codable, Sendable, Equatable {
 
     private enum CodingKeys: String, CodingKey {
         case requestID = "request_id"
-        case state, version, news
+        case state, version
+        case notice = "news"
         case outOfOrder = "out_of_order"
     }
 }

@@ -3,7 +3,7 @@ package enum UnknownFields {
     /// The maximum number of names in a reply's `ignored`.
     package static let maxNames = 20
     /// The number of code points to which each name in a reply is truncated.
-    package static let longestName = 64
+    package static let maxNameLength = 64
 
     /// The field names of all commands and queries.
     package static let ofOtherMessages = Set(RouteTable.all.flatMap { Shape($0.type)?.fields ?? [] })
@@ -37,7 +37,7 @@ package enum UnknownFields {
 
     /// Returns the names for a reply: sorted, without repetitions, and limited in number and length.
     package static func listed(_ names: [String]) -> [String] {
-        let short = names.map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(longestName))) }
+        let short = names.map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(maxNameLength))) }
         return Array(Set(short).sorted().prefix(maxNames))
     }
 

@@ -48,10 +48,10 @@ extension AMQPConnection {
     /// Publishes a message. If the channel is in confirm mode, ``next()`` later returns the confirm.
     /// - Parameters:
     ///   - appID: the `app_id`, if the message has none.
-    ///   - isHeld: whether the message may stay in the write buffer until the next ``flush()``.
+    ///   - isBuffered: whether the message may stay in the write buffer until the next ``flush()``.
     package mutating func publish(
         _ message: AMQPMessage, to exchange: String, routingKey: String, by appID: String? = nil, isMandatory: Bool,
-        isHeld: Bool = false, channel: UInt16
+        isBuffered: Bool = false, channel: UInt16
     ) throws(AMQPError) {
         arena.recycle()
         var message = message
@@ -82,7 +82,7 @@ extension AMQPConnection {
             }
             guard status == 0 else { throw AMQPError(status: status, while: "publishing") }
         }
-        if !isHeld { try flush() }
+        if !isBuffered { try flush() }
     }
 
     /// Sends the buffered messages. Call it before any other AMQP method, which would otherwise overtake them.

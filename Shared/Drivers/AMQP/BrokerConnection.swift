@@ -96,7 +96,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
     package func stop() {
         isStopping = true
         thread.watch(nil, for: self)
-        role.lose(nil)
+        role.connectionClosed(nil)
         if let connection = connection.take() { connection.close() }
         report(.stopped)
         resumeConnectWaiters(AMQPError(.connectionLost, "the connection was closed"))
@@ -112,7 +112,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         connection = nil
         wasReady = false
         thread.watch(nil, for: self)
-        role.lose(error)
+        role.connectionClosed(error)
         if !isStopping { report(.lost(error)) }
         resumeCloseWaiter()
     }

@@ -82,9 +82,9 @@ package struct ChannelPoolRole: RoundPublisher {
     }
 
     /// Reports all rounds as lost. Rounds that were still waiting for a channel are reported without an error.
-    package mutating func lose(_ error: AMQPError?) {
-        for index in channels.indices { channels[index].role.lose(error) }
-        for round in waiting { round.lose() }
+    package mutating func connectionClosed(_ error: AMQPError?) {
+        for index in channels.indices { channels[index].role.connectionClosed(error) }
+        for round in waiting { round.failAll() }
         channels = []
         waiting = []
         isReady = true

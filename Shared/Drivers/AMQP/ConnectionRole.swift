@@ -11,7 +11,7 @@ package protocol ConnectionRole: SendableMetatype {
     var maxIdleMilliseconds: Int32 { get }
     /// Called when the connection has closed. Everything in flight on it is lost.
     /// - Parameter error: the cause; `nil` if the connection was closed deliberately.
-    mutating func lose(_ error: AMQPError?)
+    mutating func connectionClosed(_ error: AMQPError?)
     /// Whether the open connection can be used; `false` during a broker alarm.
     var isReady: Bool { get }
     /// Whether the role never publishes; see the initializer of ``AMQPConnection``.

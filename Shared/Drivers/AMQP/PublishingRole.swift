@@ -82,7 +82,7 @@ package struct PublishingRole: RoundPublisher {
             firstUnsent += 1
             try connection.publish(
                 outgoing.message, to: outgoing.exchange, routingKey: outgoing.routingKey,
-                isMandatory: outgoing.isMandatory, isHeld: true, channel: channel)
+                isMandatory: outgoing.isMandatory, isBuffered: true, channel: channel)
             writableBytes -= outgoing.message.body.count + 256
         }
         try connection.flush()
@@ -162,7 +162,7 @@ package struct PublishingRole: RoundPublisher {
     }
 
     /// Reports all unconfirmed messages as lost. The broker may or may not have received them.
-    package mutating func lose(_ error: AMQPError?) {
+    package mutating func connectionClosed(_ error: AMQPError?) {
         let lost = entries[head...]
         entries = []
         head = 0

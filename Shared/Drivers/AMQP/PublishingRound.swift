@@ -58,7 +58,7 @@ package final class PublishingRound: @unchecked Sendable {
     }
 
     /// Reports all messages as lost. Call it if none of them was published.
-    func lose() {
+    func failAll() {
         unconfirmed = messages.indices.map { Unconfirmed(index: $0, reason: .lost(nil)) }
         finish()
     }
@@ -134,7 +134,7 @@ extension BrokerConnection where Role: RoundPublisher {
             let isPublished: Void? = perform { role, connection throws(AMQPError) in
                 try role.publish(round, on: &connection)
             }
-            if isPublished == nil { round.lose() }
+            if isPublished == nil { round.failAll() }
             onSent()
         }
     }

@@ -12,25 +12,25 @@ package final class HTTPClient {
     private let handle: UnsafeMutableRawPointer
     private let errorBuffer = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
     private var headers: UnsafeMutablePointer<curl_slist>?
-    private let largestAnswer: Int
+    private let maxResponseSize: Int
     /// The body of the current response, to which libcurl's write callback appends.
     private var response: [UInt8] = []
 
     /// Creates a client, which connects on first use.
     /// - Parameters:
     ///   - seconds: the timeout of a call.
-    ///   - largestAnswer: the maximum response size in bytes. A larger response is an error.
+    ///   - maxResponseSize: the maximum response size in bytes. A larger response is an error.
     ///   - user: the user name for HTTP authentication; `nil` for no authentication.
     ///   - headers: sent with each call, such as `Content-Type: application/json`.
     ///   - files: the files for TLS connections.
     ///   - isDirect: whether to bypass the environment's proxy (`HTTPS_PROXY`), as for our own servers.
     package init(
-        seconds: Int, largestAnswer: Int, user: String? = nil, password: String? = nil, headers: [String] = [],
+        seconds: Int, maxResponseSize: Int, user: String? = nil, password: String? = nil, headers: [String] = [],
         files: TLSFiles, isDirect: Bool = true
     ) throws(Failure) {
         guard let opened = curl_easy_init() else { throw Failure(description: "libcurl can't be set up") }
         handle = opened
-        self.largestAnswer = largestAnswer
+        self.maxResponseSize = maxResponseSize
         errorBuffer.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
         for header in headers { self.headers = curl_slist_append(self.headers, header) }
         try expect(caramelo_curl_set_error_buffer(handle, errorBuffer))
@@ -83,7 +83,7 @@ package final class HTTPClient {
             { bytes, size, count, context in
                 guard let bytes, let context else { return 0 }
                 let client = Unmanaged<HTTPClient>.fromOpaque(context).takeUnretainedValue()
-                guard client.response.count + size * count <= client.largestAnswer else { return 0 }
+                guard client.response.count + size * count <= client.maxResponseSize else { return 0 }
                 client.response += UnsafeRawBufferPointer(start: bytes, count: size * count)
                 return size * count
             }, Unmanaged.passUnretained(self).toOpaque())

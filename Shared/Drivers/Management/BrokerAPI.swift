@@ -31,7 +31,7 @@ package final class BrokerAPI {
         base = "\(url.scheme)://\(host):\(url.port ?? (url.scheme == "https" ? 15_671 : 15_672))/\(path)api/"
         do throws(HTTPClient.Failure) {
             client = try HTTPClient(
-                seconds: seconds, largestAnswer: 64 << 20, user: url.user ?? login?.user,
+                seconds: seconds, maxResponseSize: 64 << 20, user: url.user ?? login?.user,
                 password: url.user == nil ? login?.password : url.password ?? "",
                 headers: ["Content-Type: application/json"], files: files)
         } catch {

@@ -13,7 +13,7 @@ package actor PostgresConnection {
     private let url: String
     private let applicationName: String
     private let files: TLSFiles
-    private let statementLimit: Duration
+    private let statementTimeout: Duration
     private let session: PostgresSession
     private let connectSeconds: Int
 
@@ -47,14 +47,14 @@ package actor PostgresConnection {
     ///   - url: a libpq connection URI. Validate it first with `problem(inURL:)`.
     ///   - applicationName: the name that the server shows for this connection, unless the URL sets a name.
     ///   - files: the TLS files, unless the URL names other files.
-    ///   - statementLimit: the timeout for a statement.
+    ///   - statementTimeout: the timeout for a statement.
     ///   - connectSeconds: the timeout for connecting to an address.
     package init(
-        url: String, applicationName: String, files: TLSFiles = TLSFiles(), statementLimit: Duration = .seconds(30),
+        url: String, applicationName: String, files: TLSFiles = TLSFiles(), statementTimeout: Duration = .seconds(30),
         connectSeconds: Int = 5
     ) {
         self.init(
-            url: url, applicationName: applicationName, files: files, statementLimit: statementLimit,
+            url: url, applicationName: applicationName, files: files, statementTimeout: statementTimeout,
             connectSeconds: connectSeconds, thread: nil)
     }
 
@@ -62,7 +62,7 @@ package actor PostgresConnection {
     ///   users.
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
-        statementLimit: Duration = .seconds(30), idleTimeout: Duration? = nil, connectSeconds: Int = 5,
+        statementTimeout: Duration = .seconds(30), idleTimeout: Duration? = nil, connectSeconds: Int = 5,
         thread: ConnectionThread? = nil
     ) {
         ownsThread = thread == nil
@@ -70,8 +70,8 @@ package actor PostgresConnection {
         self.url = url
         self.applicationName = applicationName
         self.files = files
-        self.statementLimit = statementLimit
-        session = PostgresSession(statementLimit: statementLimit, idleTimeout: idleTimeout)
+        self.statementTimeout = statementTimeout
+        session = PostgresSession(statementTimeout: statementTimeout, idleTimeout: idleTimeout)
         self.connectSeconds = connectSeconds
     }
 
@@ -136,7 +136,7 @@ package actor PostgresConnection {
         try sendQueued()
         let timer = timer(of: script)
         _ = try withLink { (link) throws(PostgresError) in
-            try timed(timer) { () throws(PostgresError) in try link.run(script: script, within: statementLimit) }
+            try timed(timer) { () throws(PostgresError) in try link.run(script: script, within: statementTimeout) }
         }
     }
 
@@ -267,8 +267,8 @@ package actor PostgresConnection {
         guard let timer else { return [] }
         do throws(PostgresError) {
             return try timed(timer) { () throws(PostgresError) in
-                if calls.count == 1 { return [try link.execute(calls[0], within: statementLimit)] }
-                return try link.execute(pipeline: calls, within: statementLimit)
+                if calls.count == 1 { return [try link.execute(calls[0], within: statementTimeout)] }
+                return try link.execute(pipeline: calls, within: statementTimeout)
             }
         } catch {
             // A migration invalidates many prepared statements at once, so forget all of them. They are prepared again
@@ -286,7 +286,7 @@ package actor PostgresConnection {
         let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
         if let name = prepared.name {
             nextName += 1
-            try link.prepare(sql, name: name, within: statementLimit)
+            try link.prepare(sql, name: name, within: statementTimeout)
         }
         if isCached { statementCache[sql] = prepared }
         return prepared

@@ -111,7 +111,7 @@ package final class PostgresPool: Sendable {
     /// Opens and closes an extra connection, to test whether the server is at its connection limit. Call it regularly:
     /// a reduced pool grows only after this check, and a full pool would otherwise not notice that other replicas get
     /// no connection.
-    package func checkRoom() async {
+    package func checkConnectionLimit() async {
         let connection = newConnection(on: nil)
         let failure = await connection.open()
         await connection.close()

@@ -1,7 +1,7 @@
 /// The server settings for each session and transaction, such as timeouts, planner options and the isolation level.
 struct PostgresSession {
     /// How long the client waits for a statement.
-    let statementLimit: Duration
+    let statementTimeout: Duration
     /// How long the server waits for the next statement of a transaction; `nil` to use the server's statement timeout.
     let idleTimeout: Duration?
 
@@ -12,7 +12,7 @@ struct PostgresSession {
     /// statement. This is deliberate: a cancelled commit would succeed with a warning, and become visible although the
     /// standby has not received it.
     private var timeouts: [(name: String, value: String)] {
-        let milliseconds = statementLimit.components.seconds * 1000 * 5 / 6
+        let milliseconds = statementTimeout.components.seconds * 1000 * 5 / 6
         let idle = idleTimeout.map { $0.components.seconds * 1000 } ?? milliseconds
         return [("statement_timeout", "\(milliseconds)"), ("idle_in_transaction_session_timeout", "\(idle)")]
     }
@@ -41,7 +41,7 @@ struct PostgresSession {
             SELECT count(set_config(name, value, false)) FROM (VALUES \(settings)) AS settings (name, value)
             WHERE pg_backend_pid() = \(link.backendPID)
             """
-        return try link.run(script: script, within: statementLimit).text(row: 0, column: 0) != "0"
+        return try link.run(script: script, within: statementTimeout).text(row: 0, column: 0) != "0"
     }
 
     /// The script that begins a transaction behind a pooler. It sets the timeouts for this transaction only, because

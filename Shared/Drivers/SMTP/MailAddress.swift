@@ -7,14 +7,14 @@ package struct MailAddress: Sendable, Hashable, CustomStringConvertible {
     /// The part after the `@`.
     package let domain: String
     /// Whether the address has non-ASCII characters, which require a server with SMTPUTF8 (RFC 6531).
-    package let isBeyondASCII: Bool
+    package let needsSMTPUTF8: Bool
 
     /// Returns `nil` if the address is malformed or would need quoting.
     package init?(_ text: String) {
         guard AddressSyntax.isUsable(text) else { return nil }
         description = text
         domain = String(text.drop { $0 != "@" }.dropFirst())
-        isBeyondASCII = !text.utf8.allSatisfy { $0 < 0x80 }
+        needsSMTPUTF8 = !text.utf8.allSatisfy { $0 < 0x80 }
     }
 }
 

@@ -70,7 +70,7 @@ actor SMTPConnection {
     func send(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
         if timeouts.isPastShutdownDeadline { return .interrupted }
         let recipient = mail.to.address
-        if recipient.isBeyondASCII, try !hasUTF8() {
+        if recipient.needsSMTPUTF8, try !hasUTF8() {
             return .refused(.recipient("the address is not ASCII, and the server does not support SMTPUTF8"))
         }
         let bytes = mail.bytes

@@ -6,7 +6,7 @@ package enum SMTPResult: Sendable, Equatable {
     case refused(SMTPRefusal)
     /// The server has deferred the mail, and may accept it within days. For example, the mailbox is full, a daily limit
     /// is reached, or the server objects to this client or sender. The text is the server's reply.
-    case putOff(String)
+    case deferred(String)
     /// The server asks the client to slow down; the text is its reply. `affectsAll` is `true` if the server refused
     /// before it knew the recipient, which proves that the limit applies to all mails.
     case throttled(String, affectsAll: Bool)
@@ -71,16 +71,16 @@ extension SMTPDialogue {
             return .throttled(text, affectsAll: !isMailSpecific)
         // The status subjects 1, 2 and 7 (RFC 3463) concern one address, mailbox or policy. Such a reply defers only
         // this mail, even if the server also closes the connection with 421.
-        case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .putOff(text)
+        case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .deferred(text)
         // These replies are not specific to this mail.
         case 4...5 where code == Self.closingCode || Self.loginCodes.contains(code) || !isMailSpecific:
             throw SMTPUnavailable("\(text) (\(stageDescription))", isClosed: code == Self.closingCode)
-        case 4: return .putOff(text)
+        case 4: return .deferred(text)
         case 5:
             return switch RefusalCause(code: code, text: text, atRecipient: stage == .recipient) {
             case .recipient: .refused(.recipient(text))
             case .content: .refused(.content(text))
-            case .transient: .putOff(text)
+            case .transient: .deferred(text)
             }
         case 2 where stage == .content: return .sent
         default: throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)

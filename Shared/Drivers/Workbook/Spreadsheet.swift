@@ -58,17 +58,17 @@ extension Spreadsheet.Cell {
 extension String {
     /// The text as a CSV field, quoted if necessary, and protected against being interpreted as a formula.
     package func csvValue(separator: UInt8 = UInt8(ascii: ",")) -> String {
-        let text = withoutFormula
+        let text = formulaEscaped
         let isPlain = text.utf8.allSatisfy { $0 != separator && $0 != UInt8(ascii: "\"") && $0 >= 0x20 }
         return isPlain ? text : "\"\(text.replacing("\"", with: "\"\""))\""
     }
 
-    /// The text with a leading apostrophe if a spreadsheet would otherwise interpret it as a formula. ``withoutGuard``
+    /// The text with a leading apostrophe if a spreadsheet would otherwise interpret it as a formula. ``formulaUnescaped``
     /// reverses this.
-    package var withoutFormula: String { startsFormula ? "'" + self : self }
+    package var formulaEscaped: String { startsFormula ? "'" + self : self }
 
-    /// The text without the apostrophe that ``withoutFormula`` has added.
-    package var withoutGuard: String { first == "'" && startsFormula ? String(dropFirst()) : self }
+    /// The text without the apostrophe that ``formulaEscaped`` has added.
+    package var formulaUnescaped: String { first == "'" && startsFormula ? String(dropFirst()) : self }
 
     /// Whether the text begins like a formula, after any spaces and apostrophes.
     private var startsFormula: Bool {

@@ -22,10 +22,10 @@ package struct BrokerOptions: ParsableArguments, Sendable {
     /// The timeout for a query's reply.
     package var limit: Duration { .seconds(timeout ?? 30) }
     /// The timeout for connecting to the broker.
-    package var connectLimit: Duration { .seconds(timeout ?? 10) }
+    package var connectTimeout: Duration { .seconds(timeout ?? 10) }
     /// The timeout for a command's reply. It is longer, because the services retry a command for 36 s if the command
     /// may have arrived too early.
-    package var commandLimit: Duration { .seconds(timeout ?? 60) }
+    package var commandTimeout: Duration { .seconds(timeout ?? 60) }
 
     package init() {}
 
@@ -50,7 +50,7 @@ package struct BrokerOptions: ParsableArguments, Sendable {
             let client = BookingClient(addresses: try BrokerAddresses.find(option: url), name: publisher ?? name)
             let notice = Task.after(.seconds(1)) { Output.error.line("Waiting for the broker.") }
             defer { notice.cancel() }
-            try await client.connect(timeout: connectLimit)
+            try await client.connect(timeout: connectTimeout)
             notice.cancel()
             if let publisher, let login = try await client.publisher(), login != publisher {
                 Output.error.line("\(name): this login is the publisher \(login.printable), not \(publisher.printable)")

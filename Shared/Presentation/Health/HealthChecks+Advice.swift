@@ -26,7 +26,7 @@ extension HealthChecks {
     /// Notes about replicas that work with a restriction, such as too few connections.
     var warningFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
-            (replies.answers[reporter]?.warnings ?? []).map { warning in
+            (replies.byService[reporter]?.warnings ?? []).map { warning in
                 let service = reporter.rawValue
                 let text = localized(
                     "\(service) works with a restriction: \(warning.part): \(warning.error)",

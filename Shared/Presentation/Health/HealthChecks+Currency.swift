@@ -4,7 +4,7 @@ import CarameloContract
 extension HealthChecks {
     /// booking-intake is the reference, because it refuses to start unless its setting matches its database.
     var currencyFindings: [Finding] {
-        guard let intake = replies.answers[.bookingIntake] else { return [] }
+        guard let intake = replies.byService[.bookingIntake] else { return [] }
         let expected = Currency(known: intake.currency)
         return HealthReporter.allCases.flatMap { reporter in
             let others = replies.currencies[reporter, default: []].subtracting([expected])

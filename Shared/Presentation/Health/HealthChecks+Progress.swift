@@ -7,12 +7,12 @@ extension HealthChecks {
         var seen: Set<String> = []
         return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
             // notifier 0.6 reports failures of single mails as stalls, although their recipients are the cause.
-            (replies.answers[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.seconds != nil }
+            (replies.byService[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.seconds != nil }
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
 
     var progressFindings: [Finding] {
-        stalls.map(finding) + (replies.answers[.bookingIntake]?.refusals ?? []).map(finding)
+        stalls.map(finding) + (replies.byService[.bookingIntake]?.refusals ?? []).map(finding)
     }
 
     private func finding(about stall: ServiceHealth.Stall) -> Finding {

@@ -32,7 +32,7 @@ extension HealthChecks {
     }
 
     func problems(of service: String) -> [ServiceHealth.Problem] {
-        HealthReporter(rawValue: service).flatMap { replies.answers[$0]?.problems } ?? []
+        HealthReporter(rawValue: service).flatMap { replies.byService[$0]?.problems } ?? []
     }
 
     /// The service's errors without duplicates, each prefixed by the first component that reported it.
@@ -58,7 +58,7 @@ extension HealthChecks {
     /// A note about a running service that the health query did not reach, usually because a permission or a binding is
     /// missing.
     private func notReached(_ reporter: HealthReporter) -> Finding? {
-        guard let error = replies.failures[reporter], replies.answers[reporter] == nil, replies.isListening(reporter),
+        guard let error = replies.failures[reporter], replies.byService[reporter] == nil, replies.isListening(reporter),
             !isUnresponsive(reporter)
         else { return nil }
         let service = reporter.rawValue

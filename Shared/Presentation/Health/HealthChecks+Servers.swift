@@ -21,7 +21,7 @@ extension HealthChecks {
 
     /// Lost data is only a note, because the services work and cannot tell when the recovery is complete.
     var lossFindings: [Finding] {
-        guard let loss = replies.answers[.bookingIntake]?.loss else { return [] }
+        guard let loss = replies.byService[.bookingIntake]?.loss else { return [] }
         let text = localized(
             "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
             "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")

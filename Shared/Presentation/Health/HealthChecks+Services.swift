@@ -27,7 +27,7 @@ extension HealthChecks {
         let unknown = names.filter { queues[$0]?.consumers == nil }
         let isConsuming = idle.count + unknown.count < names.count
         let reporter = HealthReporter(rawValue: service)
-        let hasReplied = reporter.flatMap { replies.answers[$0] } != nil
+        let hasReplied = reporter.flatMap { replies.byService[$0] } != nil
         if !hasReplied, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         // A service stops consuming while its server fails, and that failure already has a finding.

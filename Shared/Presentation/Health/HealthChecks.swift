@@ -8,7 +8,7 @@ struct HealthChecks {
     typealias Finding = HealthReport.Finding
 
     let replies: HealthReplies
-    let formatter: Words
+    let formatter: LocalizedFormatter
     /// The queues, by name.
     let queues: [String: ServiceHealth.Queue]
     /// The names of the exchanges and queues that a service has found missing.
@@ -16,9 +16,9 @@ struct HealthChecks {
 
     init(_ replies: HealthReplies, in language: Language) {
         self.replies = replies
-        formatter = Words(language: language)
+        formatter = LocalizedFormatter(language: language)
         queues = replies.queues
-        missing = Set(replies.answers.values.flatMap { $0.missing ?? [] })
+        missing = Set(replies.byService.values.flatMap { $0.missing ?? [] })
     }
 
     func step(_ step: HealthStep) -> HealthReport.Step {
@@ -42,7 +42,7 @@ struct HealthChecks {
     /// The states of a service's servers. The first dependency in a reply is the service's main server.
     func servers(of reporter: HealthReporter) -> [HealthReport.Server] {
         let own = reporter.server(in: formatter.language)
-        let dependencies = replies.answers[reporter]?.dependencies ?? []
+        let dependencies = replies.byService[reporter]?.dependencies ?? []
         guard !dependencies.isEmpty else {
             return [HealthReport.Server(name: own, service: reporter.rawValue, state: .unknown, detail: nil)]
         }
@@ -56,13 +56,15 @@ struct HealthChecks {
     /// Whether a service reports a problem with a server, or is unresponsive.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
-        return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? isUnresponsive(reporter)
+        return replies.byService[reporter]?.dependencies.contains { $0.problem != nil } ?? isUnresponsive(reporter)
     }
 
     /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is
     /// assessed by its queues instead.
     func isUnresponsive(_ reporter: HealthReporter) -> Bool {
-        guard replies.answers[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else { return false }
+        guard replies.byService[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else {
+            return false
+        }
         if reporter.hasServer { return true }
         guard case .noAnswer = replies.failures[reporter] else { return false }
         return replies.isListening(reporter)

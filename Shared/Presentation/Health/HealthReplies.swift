@@ -4,9 +4,9 @@ import CarameloLanguages
 
 /// Collects the services' replies to `query.health.SERVICE`, and the errors of the queries that failed.
 package struct HealthReplies: Sendable {
-    package var answers: [HealthReporter: ServiceHealth] = [:]
+    package var byService: [HealthReporter: ServiceHealth] = [:]
     package var failures: [HealthReporter: ClientError] = [:]
-    /// The currencies of all replicas that have replied. ``answers`` has the currency of only one replica per service.
+    /// The currencies of all replicas that have replied. ``byService`` has the currency of only one replica per service.
     package var currencies: [HealthReporter: Set<Currency>] = [:]
     /// booking-intake's first reply, if it was queried again. The comparison shows whether its backlogs make progress.
     package var earlier: ServiceHealth?
@@ -36,28 +36,28 @@ package struct HealthReplies: Sendable {
         }
         await ask(HealthReporter.allCases.filter(\.hasServer), by: client, timeout: timeout)
         // On a slow broker, the first replies can be late.
-        if answers.isEmpty { await ask(timedOut, by: client, timeout: timeout * 2) }
-        await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
+        if byService.isEmpty { await ask(timedOut, by: client, timeout: timeout * 2) }
+        await ask(byService.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
         // These queries are sent separately, because they close the connection of a user with the permissions of 0.5.
         await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
         await ask(
             timedOut.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
             timeout: timeout * 2)
-        let first = answers[.bookingIntake]
-        for recheck in 0..<Self.maxRechecks where !answers.isEmpty {
+        let first = byService[.bookingIntake]
+        for recheck in 0..<Self.maxRechecks where !byService.isEmpty {
             let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
             let mayBeTransient = recheck == 0 || problems.allSatisfy { Self.transientProblems.contains($0.code) }
             guard !problems.isEmpty, mayBeTransient else { return }
             try? await Task.sleep(for: .seconds(1))
             earlier = first
-            await ask(Array(answers.keys), by: client, timeout: timeout)
+            await ask(Array(byService.keys), by: client, timeout: timeout)
         }
     }
 
     /// The services whose queries have timed out.
     private var timedOut: [HealthReporter] {
         failures.compactMap { reporter, error in
-            guard case .noAnswer = error, answers[reporter] == nil else { return nil }
+            guard case .noAnswer = error, byService[reporter] == nil else { return nil }
             return reporter
         }
     }
@@ -83,10 +83,10 @@ package struct HealthReplies: Sendable {
                 if latest[reporter] == nil { currencies[reporter] = [] }
                 currencies[reporter]?.insert(Currency(known: health.currency))
                 latest[reporter] = latest[reporter]?.addingProblems(of: health) ?? health
-            case .failure(let error): if answers[reporter] == nil { failures[reporter] = error }
+            case .failure(let error): if byService[reporter] == nil { failures[reporter] = error }
             }
         }
-        answers.merge(latest) { $1 }
+        byService.merge(latest) { $1 }
     }
 
     private static func reply(
@@ -106,7 +106,7 @@ package struct HealthReplies: Sendable {
 
     /// The queues by name. Each queue is taken from the first reply that has its counts.
     var queues: [String: ServiceHealth.Queue] {
-        let all = HealthReporter.allCases.flatMap { answers[$0]?.queues ?? [] }
+        let all = HealthReporter.allCases.flatMap { byService[$0]?.queues ?? [] }
         return Dictionary(all.map { ($0.queue, $0) }) { first, next in first.consumers == nil ? next : first }
     }
 }

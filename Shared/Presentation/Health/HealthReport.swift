@@ -99,8 +99,8 @@ package struct HealthReport: Encodable, Sendable {
         letters = checks.letters
         quarantined = checks.quarantined
         retries = checks.retries
-        versions = Dictionary(uniqueKeysWithValues: replies.answers.map { ($0.key.rawValue, $0.value.version) })
-        guard !replies.answers.isEmpty else {
+        versions = Dictionary(uniqueKeysWithValues: replies.byService.map { ($0.key.rawValue, $0.value.version) })
+        guard !replies.byService.isEmpty else {
             findings = [checks.noReply]
             status = .unreachable
             return

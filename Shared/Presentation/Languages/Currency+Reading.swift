@@ -21,9 +21,9 @@ extension Currency {
         /// `kr.50`: the full stop may end the abbreviation or begin the decimals.
         case pointAfterMark
         /// The text is ambiguous, as `1.234` is. Both possible values are in hundredths.
-        case twoReadings(decimal: Int, grouped: Int)
+        case ambiguous(decimal: Int, grouped: Int)
         /// The text is ambiguous in a column of thousands or millions, as `1.450` is.
-        case twoReadingsInScale
+        case ambiguousInScale
     }
 
     /// Parses an amount such as `395600`, `$ 395.600,50`, `kr. 499` or `1'450.000`, and returns it in hundredths.
@@ -34,7 +34,7 @@ extension Currency {
     package func amount(_ text: String, from source: AmountSource, unit: Int = 100) throws(AmountProblem) -> Int {
         let written = try number(in: text, from: source)
         if unit > 100, let point = written.lastIndex(where: ".,".contains), written[point...].count > 3 {
-            throw .twoReadingsInScale
+            throw .ambiguousInScale
         }
         let value = try hundredths(written, from: source)
         guard case (let product, false) = value.multipliedReportingOverflow(by: unit) else { throw .malformed }
@@ -56,10 +56,10 @@ extension Currency {
         case .foreignMark(let mark): "is in \(mark), but amounts must be in \(fullName) and are never converted"
         case .unknownMark: "must be an amount in \(name): write only the number, or the number and \(code)"
         case .pointAfterMark: "has a full stop that may belong to the mark or to the number: write only the number"
-        case .twoReadings(let decimal, let grouped):
+        case .ambiguous(let decimal, let grouped):
             "may have thousands or decimals: write \(plain(decimal)) if the last three digits are decimals, "
                 + "or \(grouped / 100) if they are not"
-        case .twoReadingsInScale: "has two readings in a column of thousands or millions: write the amounts in \(name)"
+        case .ambiguousInScale: "has two readings in a column of thousands or millions: write the amounts in \(name)"
         }
     }
 
@@ -86,7 +86,7 @@ extension Currency {
         case (let decimal?, let grouped?):
             // Colombians separate millions by an apostrophe, as in `1'450.000`, but not by a space.
             if hasNegligibleCents, !number.hasSpaces { return grouped }
-            throw .twoReadings(decimal: decimal, grouped: grouped)
+            throw .ambiguous(decimal: decimal, grouped: grouped)
         case (nil, let grouped?): return grouped
         case (let decimal?, nil) where source != .option || !number.isRounded: return decimal
         default: throw .malformed

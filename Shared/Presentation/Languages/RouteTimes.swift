@@ -8,20 +8,21 @@ package struct RouteTimes: Sendable {
 
     private let installation: LocalClock
     private let airports: [End: (name: String?, clock: LocalClock)]
-    private let formatter: Words
+    private let formatter: LocalizedFormatter
 
     /// The booking's origin and destination take precedence over the flight's.
     /// - Parameter clock: the installation's time zone, which applies to an airport without a zone.
     package init(of outcome: BookingOutcome? = nil, flight: Flight? = nil, clock: LocalClock, language: Language) {
         installation = clock
-        formatter = Words(language: language)
+        formatter = LocalizedFormatter(language: language)
         airports = [
             .origin: (
-                outcome?.origin ?? flight?.origin, clock.ofPlace(in: outcome?.originTimeZone ?? flight?.originTimeZone)
+                outcome?.origin ?? flight?.origin,
+                clock.forAirport(in: outcome?.originTimeZone ?? flight?.originTimeZone)
             ),
             .destination: (
                 outcome?.destination ?? flight?.destination,
-                clock.ofPlace(in: outcome?.destinationTimeZone ?? flight?.destinationTimeZone)
+                clock.forAirport(in: outcome?.destinationTimeZone ?? flight?.destinationTimeZone)
             ),
         ]
     }

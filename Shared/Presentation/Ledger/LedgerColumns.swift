@@ -33,7 +33,7 @@ package struct LedgerColumns: Sendable {
             text(LocalizedText("Origin", "Origen")) { $0.origin },
             text(LocalizedText("Destination", "Destino")) { $0.destination },
             Column(heading: LocalizedText("Departure date", "Fecha de salida")) {
-                $0.departsAt.map(clock.ofPlace(in: $0.originTimeZone).day(of:)).map { .day($0) } ?? .text("")
+                $0.departsAt.map(clock.forAirport(in: $0.originTimeZone).day(of:)).map { .day($0) } ?? .text("")
             },
             text(LocalizedText("Departure time", "Hora de salida")) { entry in
                 entry.departsAt.map { LedgerDeparture($0, in: entry.originTimeZone, besides: clock).time }

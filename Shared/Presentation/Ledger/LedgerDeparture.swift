@@ -8,7 +8,7 @@ package struct LedgerDeparture {
     private let suffix: String
 
     package init(_ departure: Timestamp, in originZone: String?, besides clock: LocalClock) {
-        local = clock.ofPlace(in: originZone).wallTime(departure)
+        local = clock.forAirport(in: originZone).wallTime(departure)
         suffix = local == clock.wallTime(departure) ? "" : " " + local.zone
     }
 

@@ -94,17 +94,17 @@ package func choiceField(_ label: String, _ name: String, _ choices: [String], c
     }
 }
 
-/// A checkbox or, with `isOneOfSeveral`, a radio button.
-package func tickBox(
-    _ label: String, _ name: String, _ value: String = "1", isTicked: Bool = false, isRequired: Bool = false,
-    isOneOfSeveral: Bool = false, explanation: String = ""
+/// A checkbox or, with `isRadioButton`, a radio button.
+package func checkbox(
+    _ label: String, _ name: String, _ value: String = "1", isChecked: Bool = false, isRequired: Bool = false,
+    isRadioButton: Bool = false, explanation: String = ""
 ) -> HTML {
     tag("label", ["class": "check"]) {
         tag(
             "input",
             [
-                "type": isOneOfSeveral ? "radio" : "checkbox", "name": name, "value": value,
-                "checked": isTicked ? "" : nil, "required": isRequired ? "" : nil,
+                "type": isRadioButton ? "radio" : "checkbox", "name": name, "value": value,
+                "checked": isChecked ? "" : nil, "required": isRequired ? "" : nil,
             ])
         tag("span") {
             if explanation.isEmpty {

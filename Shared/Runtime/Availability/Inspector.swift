@@ -15,7 +15,7 @@ struct InspectionRole: ConnectionRole {
 
     func receive(_: AMQPIncoming, on _: inout AMQPConnection) {}
 
-    mutating func lose(_ error: AMQPError?) { mustDeclare = error?.isAboutTopology == true }
+    mutating func connectionClosed(_ error: AMQPError?) { mustDeclare = error?.isAboutTopology == true }
 }
 
 /// Inspects queues and the topology on a separate connection, so that a slow call delays no message.

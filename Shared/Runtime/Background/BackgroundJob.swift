@@ -72,7 +72,7 @@ package struct BackgroundJob: Sendable {
             return
         }
         // Cancelling a wait for the signal would finish the signal's stream, so a timer sends the signal instead.
-        let timer = Task.after(delay, clock: clock) { signal.ring() }
+        let timer = Task.after(delay, clock: clock) { signal.wake() }
         for await _ in signal.wakeups { break }
         timer.cancel()
     }

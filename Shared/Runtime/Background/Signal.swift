@@ -6,7 +6,7 @@ package struct Signal: Sendable {
     package init() { (wakeups, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1)) }
 
     /// Wakes the waiting task. If no task is waiting, the next wait ends immediately.
-    package func ring() { continuation.yield() }
+    package func wake() { continuation.yield() }
 
     /// Finishes ``wakeups``. A pending wakeup is still delivered.
     func finish() { continuation.finish() }

@@ -92,7 +92,7 @@ struct ConsumeRole: ConnectionRole {
         try start(on: &connection)
     }
 
-    mutating func lose(_ error: AMQPError?) {
+    mutating func connectionClosed(_ error: AMQPError?) {
         lastError = error
         id = MessageID.random()
         channelClosed()

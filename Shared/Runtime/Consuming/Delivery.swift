@@ -92,7 +92,7 @@ import Tracing
     /// The AMQP message. The getter is inlined, so that a caller that reads one property does not copy all properties.
     @inlinable package var message: AMQPMessage { delivery.message }
     /// Whether the message came through the default exchange, as retries and replays do.
-    package var isFromOurselves: Bool { delivery.exchange.isEmpty }
+    package var isFromDefaultExchange: Bool { delivery.exchange.isEmpty }
     /// The delivery tag, which all events of a bundle share.
     var tag: UInt64 { delivery.tag }
     /// Identifies the delivery within its batch.
@@ -110,7 +110,7 @@ import Tracing
 
     /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
     package var login: String? {
-        let kept = isFromOurselves ? message.headers[FailureHeader.userID]?.text : nil
+        let kept = isFromDefaultExchange ? message.headers[FailureHeader.userID]?.text : nil
         let login = message.userID?.isEmpty == false ? message.userID : kept
         return login?.isEmpty == false ? Self.publisher(login) : nil
     }

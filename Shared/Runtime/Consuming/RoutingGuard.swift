@@ -30,7 +30,7 @@ extension TopologyDeclaration {
         guard delivery.exchange == Exchange.main else { return nil }
         // A dead letter that a service has sent directly to the queue carries the exchange and routing key of the
         // failed message, so the bindings do not apply.
-        if delivery.queue == QueueName.deadLetters, delivery.isFromOurselves { return nil }
+        if delivery.queue == QueueName.deadLetters, delivery.isFromDefaultExchange { return nil }
         let bindings = keys[delivery.queue] ?? []
         let isBound =
             bindings.contains(delivery.routingKey)

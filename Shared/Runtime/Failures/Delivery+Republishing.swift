@@ -12,11 +12,11 @@ extension Delivery {
             outgoing.headers[header] = nil
         }
         // Remove forged headers with our names, which would be trusted after republishing.
-        if !isFromOurselves { outgoing.headers = outgoing.headers.filter { !$0.key.hasPrefix("caramelo-") } }
+        if !isFromDefaultExchange { outgoing.headers = outgoing.headers.filter { !$0.key.hasPrefix("caramelo-") } }
         if replayID == nil {
             for header in [FailureHeader.replay, FailureHeader.letter] { outgoing.headers[header] = nil }
         }
-        outgoing.keepUnpublished()
+        outgoing.saveUnpublishedProperties()
         outgoing.isPersistent = true
         if outgoing.messageID?.isEmpty != false {
             outgoing.messageID = MessageID.random()
@@ -34,7 +34,7 @@ extension Delivery {
 
 extension AMQPMessage {
     /// Saves `expiration` and `user_id` as headers, because these two properties are not republished.
-    package mutating func keepUnpublished() {
+    package mutating func saveUnpublishedProperties() {
         for (header, value) in [(FailureHeader.expiration, expiration), (FailureHeader.userID, userID)] {
             if let value { headers[header] = .text(value) }
         }

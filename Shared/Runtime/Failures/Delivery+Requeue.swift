@@ -19,11 +19,11 @@ extension Delivery {
             outgoing.headers["caramelo-cc"] = carbonCopies
         }
         for header in ["BCC", "x-delivery-count", "x-acquired-count"] { outgoing.headers[header] = nil }
-        outgoing.keepUnpublished()
+        outgoing.saveUnpublishedProperties()
         outgoing.isPersistent = true
         outgoing.headers[FailureHeader.renewed] = .bool(true)
         _ = outgoing.shedHeaders { $0.hasPrefix("caramelo-") }
-        let exchange = isFromOurselves ? "" : Exchange.deadLetters
+        let exchange = isFromDefaultExchange ? "" : Exchange.deadLetters
         return OutgoingMessage(to: exchange, routingKey: delivery.routingKey, message: outgoing)
     }
 }

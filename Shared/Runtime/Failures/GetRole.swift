@@ -62,7 +62,7 @@ struct GetRole: ConnectionRole {
         return true
     }
 
-    mutating func lose(_: AMQPError?) {
+    mutating func connectionClosed(_: AMQPError?) {
         generation += 1
         pending?.resume(nil)
     }

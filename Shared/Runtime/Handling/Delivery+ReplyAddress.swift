@@ -12,7 +12,7 @@ extension Delivery {
     /// - Parameters:
     ///   - publisher: the publisher name in the routing key, which the broker has checked like a login.
     ///   - logins: `nil` in a service that does not track logins.
-    package func vetted(publisher: String?, logins: (any KnownLogins)?) -> Delivery {
+    package func checkingReplyAddress(publisher: String?, logins: (any KnownLogins)?) -> Delivery {
         guard let queue = message.replyTo, let owner = PublisherQueue.owner(of: queue) else { return self }
         if mayReply(toQueueOf: owner, publisher: publisher, logins: logins) { return self }
         Telemetry().replyDropped("other_publisher")

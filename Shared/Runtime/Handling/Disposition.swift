@@ -61,7 +61,7 @@ extension Disposition {
 
     /// Replies to a command. A refused command without a `reply_to` becomes a dead letter, because its sender cannot be
     /// told.
-    package static func answer(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
+    package static func reply(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
         guard let code = reply.rawCode, delivery.message.replyTo?.isEmpty != false else {
             return .done(replies: Reply.to(delivery, reply))
         }

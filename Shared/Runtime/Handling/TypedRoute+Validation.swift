@@ -13,7 +13,7 @@ extension TypedRoute {
     package func receive(
         _ delivery: Delivery, publisher: String?, logins: (any KnownLogins)?
     ) -> ValidationResult<Message> {
-        let delivery = delivery.vetted(publisher: publisher, logins: logins)
+        let delivery = delivery.checkingReplyAddress(publisher: publisher, logins: logins)
         do throws(CommandError) {
             let decoded = try unpackAndRead(delivery.body)
             var received = Received(decoded.message, delivery, publisher: publisher, logins: logins)
@@ -57,7 +57,7 @@ private let emptyObject = Array("{}".utf8)
 
 extension Route {
     func refuse(_ delivery: Delivery, _ refusal: CommandReply) -> Disposition {
-        kind == .command ? .answer(delivery, refusal) : .done(replies: Reply.to(delivery, refusal))
+        kind == .command ? .reply(delivery, refusal) : .done(replies: Reply.to(delivery, refusal))
     }
 
     /// A command that can't be read becomes a dead letter, even if its sender gets a reply.

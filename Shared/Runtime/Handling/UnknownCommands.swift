@@ -27,7 +27,7 @@ extension Delivery {
     /// Only the first deferral counts as a failed attempt. Its headers record the start of the wait, and tell the newer
     /// replica that the command may have been handled before.
     func deferredAsUnknown(on schedule: RetrySchedule, logger: Logger, now: Timestamp = .now) -> Disposition {
-        let isWaiting = isFromOurselves && message.headers[FailureHeader.lastError]?.text == Self.unknownError
+        let isWaiting = isFromDefaultExchange && message.headers[FailureHeader.lastError]?.text == Self.unknownError
         let since = isWaiting ? message.headers[FailureHeader.failedAt]?.text.flatMap { Timestamp($0) } : nil
         let waited = abs(now.milliseconds - (since ?? now).milliseconds)
         guard !isReplay, waited < schedule.unknownCommandMilliseconds else { return .unknown(self) }

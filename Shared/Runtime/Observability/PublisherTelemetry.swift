@@ -19,7 +19,7 @@ package final class PublisherTelemetry: Sendable {
     func record(_ disposition: Disposition, on delivery: Delivery) {
         guard let route = delivery.routeFromOutside else { return }
         // A message from a retry queue or a store was counted when it first arrived.
-        if !delivery.isFromOurselves { counter(of: label(of: delivery), key: route.key).increment() }
+        if !delivery.isFromDefaultExchange { counter(of: label(of: delivery), key: route.key).increment() }
         guard let reason = disposition.refusal else { return }
         Counter(label: "caramelo.publisher.refusals", dimensions: labels(delivery, reason: reason)).increment()
     }

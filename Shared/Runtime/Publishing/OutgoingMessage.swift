@@ -78,23 +78,24 @@ package final class OutgoingMessage: Sendable {
     ///   - event: the event, whose name is the routing key.
     ///   - exchange: the exchange for other systems.
     ///   - cause: the message that caused the event, if any.
-    ///   - isForUs: whether our own services consume the event.
-    ///   - eventForUs: the version of the event for our own services, if it differs.
+    ///   - isConsumedInternally: whether our own services consume the event.
+    ///   - internalEvent: the version of the event for our own services, if it differs.
     package static func event(
-        _ event: some Event, to exchange: String = Exchange.main, causedBy cause: Delivery?, isForUs: Bool = true,
-        eventForUs: (any Event)? = nil
+        _ event: some Event, to exchange: String = Exchange.main, causedBy cause: Delivery?,
+        isConsumedInternally: Bool = true,
+        internalEvent: (any Event)? = nil
     ) -> OutgoingMessage {
         var message = AMQPMessage(
             json: JSON.encode(event), type: event.event, id: event.eventID, time: event.occurredAt.unixSeconds)
         message.correlationID = cause?.message.correlationID
         if let traceparent = cause?.traceparent { message.headers["traceparent"] = traceparent }
         return OutgoingMessage(
-            to: exchange, event.event, isMandatory: false, isBundled: isForUs,
-            internalBody: eventForUs.map { JSON.encode($0) }, message)
+            to: exchange, event.event, isMandatory: false, isBundled: isConsumedInternally,
+            internalBody: internalEvent.map { JSON.encode($0) }, message)
     }
 
     /// The same event, published only for our own services, on the exchange for bundles.
-    package var onlyForUs: OutgoingMessage {
+    package var internalOnly: OutgoingMessage {
         OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(routingKey), message: internalMessage)
     }
 }

@@ -19,7 +19,9 @@ extension BrokerAccess: StoreBroker {
         trace?.end()
     }
 
-    package func watching<T>(_ handler: () async throws -> T) async rethrows -> T { try await watchdog.time(handler) }
+    package func withWatchdog<T>(_ handler: () async throws -> T) async rethrows -> T {
+        try await watchdog.time(handler)
+    }
 
     package func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         service.recordRetry(of: delivery, after: error, isRefusal: isRefusal)

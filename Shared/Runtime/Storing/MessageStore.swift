@@ -17,7 +17,7 @@ package protocol StoreBroker: Sendable {
     func conclude(_ dispositions: [(Delivery, Disposition)], from source: String) async throws(CancellationError)
 
     /// Runs a handler under the watchdog, which ends the process if the handler hangs.
-    func watching<T>(_ handler: () async throws -> T) async rethrows -> T
+    func withWatchdog<T>(_ handler: () async throws -> T) async rethrows -> T
 
     /// Logs and counts a failed attempt.
     /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.

@@ -82,7 +82,7 @@ final class RawHops: Sendable {
                 for delivery in batch {
                     try output.publish(
                         delivery.message, to: target.exchange, routingKey: target.key, isMandatory: false,
-                        isHeld: true, channel: 1)
+                        isBuffered: true, channel: 1)
                 }
                 try output.flush()
                 try Self.awaitConfirms(published + 1...published + batch.count, on: &output)

@@ -20,7 +20,7 @@ extension HTTPAnswer {
                 continuation.resume(
                     with: Result {
                         let (status, body) = try HTTPClient(
-                            seconds: seconds, largestAnswer: 100 << 20, user: user, password: user,
+                            seconds: seconds, maxResponseSize: 100 << 20, user: user, password: user,
                             headers: ["Content-Type: application/json"], files: TLSFiles()
                         ).ask(url, posting: json, method: method)
                         return HTTPAnswer(status: status, body: String(decoding: body, as: UTF8.self))

@@ -21,7 +21,7 @@ package final class MailServer: Sendable {
     /// The reason that is shown when tests are skipped because the server is not installed.
     package static let hint = "needs Python's aiosmtpd (Debian: python3-aiosmtpd)"
 
-    package static var isThere: Bool { python != nil }
+    package static var isInstalled: Bool { python != nil }
 
     /// The first Python that has aiosmtpd.
     private static let python: String? = ["python3", "/usr/bin/python3"].first { python in

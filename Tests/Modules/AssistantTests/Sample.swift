@@ -43,7 +43,9 @@ struct Sample {
         }
     }
 
-    func wording(_ language: Language) -> Wording { Wording(words: Words(language: language), today: today) }
+    func wording(_ language: Language) -> Wording {
+        Wording(words: LocalizedFormatter(language: language), today: today)
+    }
 
     func interpret(_ questions: [String]) -> Interpretation {
         Interpretation(questions, places: Places(destinations), currency: currency, today: today)

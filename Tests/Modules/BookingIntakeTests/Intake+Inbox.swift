@@ -44,7 +44,7 @@ final class InboxBroker: StoreBroker {
         if !isPublishing { throw CancellationError() }
     }
 
-    func watching<T>(_ handler: () async throws -> T) async rethrows -> T {
+    func withWatchdog<T>(_ handler: () async throws -> T) async rethrows -> T {
         await pause(parts.add(1, ordering: .relaxed).newValue)
         return try await handler()
     }

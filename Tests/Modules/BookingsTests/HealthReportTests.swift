@@ -19,7 +19,7 @@ private struct Situation {
             var health = ServiceHealth(of: reporter, at: Self.now)
             health.dependencies = [ServiceHealth.Dependency("server", problem: nil)]
             health.queues = queues
-            replies.answers[reporter] = health
+            replies.byService[reporter] = health
         }
     }
 
@@ -29,28 +29,28 @@ private struct Situation {
         _ prefix: String, messages: Int? = 0, consumers: Int?, by reporters: [HealthReporter] = HealthReporter.allCases
     ) {
         for reporter in reporters {
-            let queues = (replies.answers[reporter]?.queues ?? []).map { old in
+            let queues = (replies.byService[reporter]?.queues ?? []).map { old in
                 let isMeant = old.queue == prefix || old.queue.hasPrefix(prefix) && !old.queue.hasSuffix(".quarantine")
                 return isMeant ? ServiceHealth.Queue(old.queue, messages: messages, consumers: consumers) : old
             }
-            replies.answers[reporter]?.queues = queues
+            replies.byService[reporter]?.queues = queues
         }
     }
 
     mutating func silence(_ reporters: HealthReporter..., by error: ClientError = .noAnswer("", within: .zero)) {
         for reporter in reporters.isEmpty ? HealthReporter.allCases : reporters {
-            replies.answers[reporter] = nil
+            replies.byService[reporter] = nil
             replies.failures[reporter] = error
         }
     }
 
     mutating func failServer(of reporter: HealthReporter) {
-        replies.answers[reporter]?.dependencies = [ServiceHealth.Dependency("server", problem: "it does not answer")]
+        replies.byService[reporter]?.dependencies = [ServiceHealth.Dependency("server", problem: "it does not answer")]
     }
 
     mutating func pend(_ id: String, seconds: Int) {
-        replies.earlier = replies.answers[.bookingIntake]
-        replies.answers[.bookingIntake]?.pending = Self.waiting(id, seconds: seconds)
+        replies.earlier = replies.byService[.bookingIntake]
+        replies.byService[.bookingIntake]?.pending = Self.waiting(id, seconds: seconds)
     }
 
     static func waiting(_ id: String?, seconds: Int, count: Int = 4) -> ServiceHealth.Waiting {
@@ -122,46 +122,46 @@ private let cases: [Case] = [
         $0.pend("b2", seconds: 299)
     },
     Case("a command waits", .problem, ["command_waits"], "10 min") {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
     },
     Case("a command waits, and its age is rounded", .problem, ["command_waits"]) {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
-        $0.replies.earlier = $0.replies.answers[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 601, count: 9)
     },
     Case("a burst of commands is being processed", .ok, ["command_waits"], "being processed") {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
-        $0.replies.earlier = $0.replies.answers[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 90, count: 81_000)
     },
     Case("a cancellation waits for an unknown booking", .ok, []) {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 40)
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 40)
     },
     Case("a cancellation waits behind a backlog of requests", .ok, ["command_waits"]) {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 100)
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 100)
         $0.set(QueueName.requests, messages: 500, consumers: 2)
     },
     Case("a due command is not executed", .problem, ["command_waits"]) {
-        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 20)
-        $0.replies.answers[.bookingIntake]?.due = Situation.waiting("7", seconds: 20)
-        $0.replies.earlier = $0.replies.answers[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 20)
+        $0.replies.byService[.bookingIntake]?.due = Situation.waiting("7", seconds: 20)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]
     },
     Case("two replicas are stuck", .problem, ["no_progress booking-intake"], "no progress for 25 s") {
-        $0.replies.answers[.bookingIntake]?.stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
+        $0.replies.byService[.bookingIntake]?.stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
     },
     Case("requests fail", .problem, ["messages_fail booking-intake"], "no such column") {
-        $0.replies.answers[.bookingIntake]?.stalls = [.init(QueueName.requests, error: "no such column")]
+        $0.replies.byService[.bookingIntake]?.stalls = [.init(QueueName.requests, error: "no such column")]
     },
     Case("one mail fails", .ok, []) {
-        $0.replies.answers[.notifier]?.stalls = [.init(QueueName.notifications, error: "greylisted")]
+        $0.replies.byService[.notifier]?.stalls = [.init(QueueName.notifications, error: "greylisted")]
     },
     Case("PostgreSQL has too few connections", .ok, ["restricted booking-intake"], "raise the limit") {
-        $0.replies.answers[.bookingIntake]?.warnings = [
+        $0.replies.byService[.bookingIntake]?.warnings = [
             .init("database connections", error: "PostgreSQL has reached a connection limit: too many clients")
         ]
     },
     Case("Redis has no connection left", .problem, ["server_fails stats"], "raise the limit") {
-        $0.replies.answers[.stats]?.dependencies = [.init("Redis", problem: "ERR max number of clients reached")]
+        $0.replies.byService[.stats]?.dependencies = [.init("Redis", problem: "ERR max number of clients reached")]
     },
     Case("the user has no connection left", .unreachable, ["refused"], "raise the limit") {
         $0.silence(by: .refused("NOT_ALLOWED - connection refused for user 'a': user connection limit (1) is reached"))
@@ -173,18 +173,18 @@ private let cases: [Case] = [
         $0.silence(by: .refused("logging in to broker:5672, vhost 'b', as 'a': NOT_ALLOWED - vhost b not found"))
     },
     Case("a listener refuses", .ok, ["listener_refuses"], "booking_outcomes with the key shop-7.confirmed") {
-        $0.replies.answers[.bookingIntake]?.refusals = [
+        $0.replies.byService[.bookingIntake]?.refusals = [
             .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)
         ]
     },
     Case("dead letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
-        $0.replies.answers[.deadLetter]?.letters = Situation.waiting("l1", seconds: 90_000)
+        $0.replies.byService[.deadLetter]?.letters = Situation.waiting("l1", seconds: 90_000)
         $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
     Case("pricing is frozen", .problem, ["no_reply pricing"]) { $0.silence(.pricing) },
     Case("pricing 0.5 consumes no health queries", .ok, []) {
-        $0.replies.answers[.pricing] = nil
+        $0.replies.byService[.pricing] = nil
         $0.set("pricing.health", consumers: 0)
     },
     Case("the login has the permissions of 0.5", .ok, ["not_asked pricing"], "bookings broker setup") {
@@ -195,19 +195,19 @@ private let cases: [Case] = [
         $0.silence(.assistant)
     },
     Case("two queues meet the same error", .problem, ["not_ready stats"], "stats.settled: OOM") {
-        $0.replies.answers[.stats]?.problems = [QueueName.figures, QueueName.checkpoints].map {
+        $0.replies.byService[.stats]?.problems = [QueueName.figures, QueueName.checkpoints].map {
             .init($0, error: "OOM")
         }
     },
     Case("a work queue is missing", .problem, ["topology_missing"], "bookings broker setup") {
         $0.set(QueueName.accepted, messages: nil, consumers: nil)
-        $0.replies.answers[.stats]?.missing = [QueueName.accepted]
+        $0.replies.byService[.stats]?.missing = [QueueName.accepted]
     },
     Case("unused queues are missing", .ok, ["topology_missing"], QueueName.questions) {
-        $0.replies.answers[.stats]?.missing = [QueueName.questions, "pricing.health"]
+        $0.replies.byService[.stats]?.missing = [QueueName.questions, "pricing.health"]
     },
     Case("a restore has lost data", .ok, ["data_lost booking-intake"], "lost-data.md") {
-        $0.replies.answers[.bookingIntake]?.loss = .init(from: Situation.now, to: Situation.now)
+        $0.replies.byService[.bookingIntake]?.loss = .init(from: Situation.now, to: Situation.now)
     },
     Case("nobody replies", .unreachable, ["nobody_replies"]) { $0.silence() },
     Case("the services have never run", .unreachable, ["nobody_replies"]) { $0.silence(by: .nobodyServes("")) },
@@ -257,7 +257,7 @@ private struct HealthReportTests {
     func currencies() {
         var situation = Situation()
         let euro = Currency(known: "EUR")
-        situation.replies.answers[.bookingIntake]?.currency = "EUR"
+        situation.replies.byService[.bookingIntake]?.currency = "EUR"
         situation.replies.currencies = [.bookingIntake: [euro], .stats: [euro], .pricing: [euro]]
         #expect(HealthReport(situation.replies, in: .english).findings.isEmpty)
         situation.replies.currencies[.stats] = [euro, .cop]

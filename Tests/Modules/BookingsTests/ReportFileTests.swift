@@ -13,11 +13,11 @@ import Testing
 
     @Test func formulaEscapingIsReversible() {
         for value in Self.values {
-            let safe = value.withoutFormula
-            #expect(safe.withoutGuard == value)
+            let safe = value.formulaEscaped
+            #expect(safe.formulaUnescaped == value)
             #expect(safe.first.map { !"=+-@＝".contains($0) } == true)
         }
-        #expect("'quoted'".withoutFormula == "'quoted'")
+        #expect("'quoted'".formulaEscaped == "'quoted'")
     }
 
     @Test func canBeImportedAgain() async throws {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Mails about a changed departure", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mails about a changed departure", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct DepartureMailTests {
     /// An offset from ``evening``, in hours, that lies in the past.
     private static let past = -100_000

@@ -23,22 +23,22 @@ final class IntakeInMemory: Intake {
 
         func member(_ requestID: String) -> TripMember? {
             guard let booking = bookings[requestID] else { return TripMember(requestID: requestID, state: .pending) }
-            let news = news(of: booking)
-            let isMailed = reports.flatMap(\.mails).contains { $0.id == news?.eventID && $0.reason == nil }
-            var member = TripMember(requestID: requestID, state: isMailed || news == nil ? .mailed : .unmailed)
+            let notice = notice(of: booking)
+            let isMailed = reports.flatMap(\.mails).contains { $0.id == notice?.eventID && $0.reason == nil }
+            var member = TripMember(requestID: requestID, state: isMailed || notice == nil ? .mailed : .unmailed)
             if isEarlierRelease { return booking.status == .confirmed ? member : nil }
             member.version = booking.version
-            member.news = news
+            member.notice = notice
             return member
         }
 
-        private func news(of booking: BookingOutcome) -> TripMember.News? {
-            guard let changes else { return TripMember.News(eventID: booking.eventID) }
+        private func notice(of booking: BookingOutcome) -> TripMember.Notice? {
+            guard let changes else { return TripMember.Notice(eventID: booking.eventID) }
             guard let change = changes.first(where: { $0.booking.requestID == booking.requestID }) else { return nil }
-            var news = TripMember.News(eventID: change.eventID)
-            news.reason = change.reason
-            news.before = change.before
-            return news
+            var notice = TripMember.Notice(eventID: change.eventID)
+            notice.reason = change.reason
+            notice.before = change.before
+            return notice
         }
     }
 

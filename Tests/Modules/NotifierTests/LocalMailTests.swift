@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Mails in euros and local times", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mails in euros and local times", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct LocalMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("The mail server's health", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("The mail server's health", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct MailProgressTests {
     /// The problem that is reported 25 s after mails to these recipients.
     private func problem(after names: [String], _ replica: Notifications) async throws -> String? {

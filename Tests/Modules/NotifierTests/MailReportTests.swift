@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("The result of a mail", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("The result of a mail", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct MailReportTests {
     private let server: MailServer
     private let intake = IntakeInMemory()

@@ -7,7 +7,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Mailing", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mailing", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct NotificationTests {
     @Test("An outcome and a welcome arrive")
     func arrive() async throws {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("A passenger's last mail", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("A passenger's last mail", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct OutdatedMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Mails about sales", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mails about sales", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct SaleMailTests {
     private func mails(for deliveries: Delivery...) async throws -> [ReceivedMail] {
         let server = try MailServer()

@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloNotifier
 @testable import CarameloRuntime
 
-@Suite("Throttled mails", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Throttled mails", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct ThrottledMailTests {
     @Test("wait in a retry queue without using an attempt, for five days at most")
     func waiting() async throws {

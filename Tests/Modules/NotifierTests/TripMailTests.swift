@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloNotifier
 @testable import CarameloRuntime
 
-@Suite("The mail about a trip", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("The mail about a trip", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct TripMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()

@@ -7,7 +7,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Urgent mails", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Urgent mails", .enabled(if: MailServer.isInstalled, serverIsMissing))
 struct UrgencyTests {
     private let server: MailServer
     private let intake = IntakeInMemory()

@@ -62,7 +62,7 @@ struct ConnectionTests {
 
     @Test("The server cancels a statement that takes too long, and the connection stays usable")
     func serverTimeout() async throws {
-        let db = connect(statementLimit: .seconds(1))
+        let db = connect(statementTimeout: .seconds(1))
         let process = try await db.process()
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(5)") }
         #expect(error?.code == .timedOut)
@@ -72,7 +72,7 @@ struct ConnectionTests {
 
     @Test("A statement without a response times out, and the next statement opens a new connection")
     func clientTimeout() async throws {
-        let db = connect(statementLimit: .seconds(1))
+        let db = connect(statementTimeout: .seconds(1))
         let process = try await db.process()
         try await db.execute(script: "SET statement_timeout = 0")
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(300)") }
@@ -103,7 +103,7 @@ struct ConnectionTests {
     @Test("The session uses UTF-8, ISO dates, UTC, the application name and the statement timeout")
     func session() async throws {
         let row = try #require(
-            try await connect(statementLimit: .seconds(30)).query(
+            try await connect(statementTimeout: .seconds(30)).query(
                 """
                 SELECT timestamptz '2026-12-01T05:00:00-05', current_setting('client_encoding'),
                     current_setting('application_name'), current_setting('statement_timeout')
@@ -122,7 +122,7 @@ struct ConnectionTests {
             try await db.execute(script: "CREATE TEMP TABLE t (n int); SELECT 1 / 0; SELECT 1")
         }
         #expect(error?.code == .server(sqlState: "22012"))
-        let isThere = try await db.query("SELECT to_regclass('pg_temp.t') IS NOT NULL")
-        #expect(try isThere.first?.bool(0) == false)
+        let isInstalled = try await db.query("SELECT to_regclass('pg_temp.t') IS NOT NULL")
+        #expect(try isInstalled.first?.bool(0) == false)
     }
 }

@@ -29,7 +29,7 @@ struct NoServerTests {
         #expect(isListening)
         let db = PostgresConnection(
             url: "postgres://127.0.0.1:\(UInt16(bigEndian: address.sin_port))/none", applicationName: "tests",
-            statementLimit: .seconds(1), connectSeconds: 2)
+            statementTimeout: .seconds(1), connectSeconds: 2)
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT 1") }
         #expect(error?.isUnavailable == true)
     }

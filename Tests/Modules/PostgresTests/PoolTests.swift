@@ -134,7 +134,7 @@ struct PoolTests {
         try await eventually("the limit is known") { pool.shortage?.code == .connectionLimit }
         try await admin.execute(script: "ALTER ROLE \(role) CONNECTION LIMIT -1")
         try await eventually("the pool has its size again") {
-            await pool.checkRoom()
+            await pool.checkConnectionLimit()
             return pool.shortage == nil
         }
     }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloPostgres
 
-@Suite("Behind a pooler", .enabled(if: serverURL != nil && Pooler.isThere, "\(Pooler.hint)"))
+@Suite("Behind a pooler", .enabled(if: serverURL != nil && Pooler.isInstalled, "\(Pooler.hint)"))
 struct PoolerTests {
     private func connect(_ pooler: Pooler) -> PostgresConnection {
         PostgresConnection(url: pooler.databaseURL("bookings"), applicationName: "tests", connectSeconds: 60)

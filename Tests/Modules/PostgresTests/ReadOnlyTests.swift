@@ -69,7 +69,7 @@ struct ReadOnlyTests {
 
     @Test(
         "A demoted server is refused although its pooler still reports it as writable",
-        .enabled(if: Pooler.isThere, "\(Pooler.hint)"))
+        .enabled(if: Pooler.isInstalled, "\(Pooler.hint)"))
     func demotedBehindPooler() async throws {
         try await withDatabase { name, _ in
             let pooler = try await Pooler(mode: "transaction")
@@ -93,7 +93,7 @@ struct ReadOnlyTests {
 
     @Test(
         "A promoted server is used although its pooler still reports it as read-only",
-        .enabled(if: Pooler.isThere, "\(Pooler.hint)")
+        .enabled(if: Pooler.isInstalled, "\(Pooler.hint)")
     )
     func outdatedPooler() async throws {
         try await withDatabase { name, _ in

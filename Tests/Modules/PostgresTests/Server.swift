@@ -12,11 +12,11 @@ let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("DATABASE_U
 let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
 /// Creates a new connection. `option` is appended to the URL's query.
-func connect(_ option: String = "", statementLimit: Duration = .hang) -> PostgresConnection {
+func connect(_ option: String = "", statementTimeout: Duration = .hang) -> PostgresConnection {
     var url = serverURL ?? ""
     if !option.isEmpty { url += (url.contains("?") ? "&" : "?") + option }
     return PostgresConnection(
-        url: url, applicationName: "tests", statementLimit: statementLimit, connectSeconds: 60)
+        url: url, applicationName: "tests", statementTimeout: statementTimeout, connectSeconds: 60)
 }
 
 /// Runs `body` with a temporary table `account (id, balance)`, which has two rows with a balance of 100.

@@ -130,7 +130,7 @@ struct BundlingTests {
                 requestID: "r", bookingNumber: 1, occurredAt: Timestamp(milliseconds: 0), email: "a@b",
                 passengerName: name)
         }
-        let event = OutgoingMessage.event(customer("told"), causedBy: nil, eventForUs: customer("kept"))
+        let event = OutgoingMessage.event(customer("told"), causedBy: nil, internalEvent: customer("kept"))
         #expect(event.message.body == JSON.encode(customer("told")))
         for events in [[event], [event, event]] {
             let bodies = OutgoingMessage.bundles(of: events).flatMap { arrived($0).events }.map(\.message.body)

@@ -23,7 +23,8 @@ struct ReplyAddressTests {
         var sample = sample
         sample.message.replyTo = queue
         let publisher = RouteTable.find(sample.key)?.publisher
-        return sample.delivery(from: "q").vetted(publisher: publisher, logins: logins).message.replyTo == queue
+        return sample.delivery(from: "q").checkingReplyAddress(publisher: publisher, logins: logins).message.replyTo
+            == queue
     }
 
     @Test("no service sends the reply for an external message to another publisher's queue")

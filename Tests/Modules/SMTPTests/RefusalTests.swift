@@ -52,7 +52,7 @@ struct RefusalTests {
             "550 5.4.5 Daily user sending limit exceeded", "503 bad sequence of commands", "521 no mail here",
         ])
     func later(_ reply: String) throws {
-        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
+        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))
     }
 
     @Test(
@@ -78,7 +78,7 @@ struct RefusalTests {
             "421 4.7.0 Try again later", "421 4.2.1 Mailbox busy",
         ])
     func notThrottling(_ reply: String) throws {
-        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
+        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))
     }
 
     @Test("after DATA are permanent only if they concern the content")
@@ -98,7 +98,7 @@ struct RefusalTests {
             "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
             "550 The from address does not match a verified Sender Identity",
         ] {
-            #expect(try classify(reply, after: "DATA") == .putOff(reply), "\(reply)")
+            #expect(try classify(reply, after: "DATA") == .deferred(reply), "\(reply)")
         }
     }
 
@@ -115,7 +115,7 @@ struct RefusalTests {
                 #expect(try server.report().mails.last?.clientName == name)
             } else {
                 #expect(
-                    result == .putOff("504 5.5.2 <notifier>: Helo command rejected: need fully-qualified hostname"))
+                    result == .deferred("504 5.5.2 <notifier>: Helo command rejected: need fully-qualified hostname"))
             }
         }
     }

@@ -72,7 +72,7 @@ struct SendingTests {
         #expect(refused == .refused(.recipient("550-5.1.1 no such user 550 5.1.1 here")))
         #expect(try await connection.send(try mail()) == .sent)
         let later = try await connection.send(try mail(to: "later@example.com"))
-        #expect(later == .putOff("451 4.2.0 try again later"))
+        #expect(later == .deferred("451 4.2.0 try again later"))
         let unwanted = try await connection.send(try mail(to: "unwanted@example.com"))
         #expect(unwanted == .refused(.content("554 5.7.1 unwanted content")))
         #expect(try await connection.send(try mail()) == .sent)

@@ -5,7 +5,7 @@ import Testing
 
 /// Whether to run the tests that need a mail server. They run only when a filter selects them, because the client's
 /// timeouts would expire while the tests of all other modules occupy the threads.
-let canUseServer = MailServer.isThere && CommandLine.arguments.contains { $0.hasPrefix("--filter") }
+let canUseServer = MailServer.isInstalled && CommandLine.arguments.contains { $0.hasPrefix("--filter") }
 /// Shown for the suites that are skipped.
 let serverIsMissing = Comment(rawValue: MailServer.hint + ", and a run of its own: swift test --filter SMTPTests")
 

@@ -55,7 +55,7 @@ struct ThrottlingTests {
         let server = try MailServer()
         defer { server.stop() }
         let client = try client(server)
-        #expect(try await client.send(try mail(to: "later@example.com")) == .putOff("451 4.2.0 try again later"))
+        #expect(try await client.send(try mail(to: "later@example.com")) == .deferred("451 4.2.0 try again later"))
         #expect(await client.throttling == nil)
     }
 }

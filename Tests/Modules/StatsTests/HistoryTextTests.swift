@@ -5,20 +5,20 @@ import CarameloTime
 import Testing
 
 @Suite("The texts of a booking's history") struct HistoryTextTests {
-    private let english: HistoryWords
-    private let spanish: HistoryWords
+    private let english: HistoryFormatter
+    private let spanish: HistoryFormatter
     /// 31 December, 21:00 in Bogotá.
     private let time: Timestamp
 
     init() throws {
         let clock = try LocalClock(timeZone: "America/Bogota")
-        english = HistoryWords(language: .english, clock: clock)
-        spanish = HistoryWords(language: .spanish, clock: clock)
+        english = HistoryFormatter(language: .english, clock: clock)
+        spanish = HistoryFormatter(language: .spanish, clock: clock)
         time = try #require(Timestamp("2027-01-01T02:00:00Z"))
     }
 
     @Test func aDepartureIsLocal() {
-        let text = Words(language: .spanish).dateAndTime(WallTime(time, offset: -5 * 3_600))
+        let text = LocalizedFormatter(language: .spanish).dateAndTime(WallTime(time, offset: -5 * 3_600))
         #expect(text == "jueves, 31 de diciembre de 2026, 21:00 (UTC−5)")
     }
 

@@ -37,8 +37,8 @@ import Testing
     @Test("keep the cents of every currency but COP")
     func amounts() {
         let euro = Currency(known: "EUR")
-        #expect(Words(language: .english, currency: euro).amount(108_990) == "EUR\u{a0}1,089.90")
-        #expect(Words(language: .spanish, currency: euro).amount(-108_990) == "−EUR\u{a0}1.089,90")
-        #expect(Words(language: .spanish).amount(108_990) == "$\u{a0}1.090")
+        #expect(LocalizedFormatter(language: .english, currency: euro).amount(108_990) == "EUR\u{a0}1,089.90")
+        #expect(LocalizedFormatter(language: .spanish, currency: euro).amount(-108_990) == "−EUR\u{a0}1.089,90")
+        #expect(LocalizedFormatter(language: .spanish).amount(108_990) == "$\u{a0}1.090")
     }
 }

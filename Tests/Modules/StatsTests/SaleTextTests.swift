@@ -19,7 +19,7 @@ import Testing
         var after = HistoryStep.Details()
         after.language = "en"
         after.phone = "300 555 0101"
-        let formatter = HistoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
+        let formatter = HistoryFormatter(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
         #expect(formatter.details(from: before, to: after) == ["Phone: 300 555 0101", "Language: Spanish → English"])
     }
 }

@@ -10,8 +10,8 @@ import Testing
     private let today = Day("2026-12-22")
 
     @Test func numbersInBothLanguages() throws {
-        let english = Words(language: .english)
-        let spanish = Words(language: .spanish)
+        let english = LocalizedFormatter(language: .english)
+        let spanish = LocalizedFormatter(language: .spanish)
         #expect(english.amount(123_456_750) == "$1,234,568" && spanish.amount(123_456_750) == "$\u{a0}1.234.568")
         #expect(english.short(1_500_000) == "1.5\u{a0}M" && spanish.short(1_500_000) == "1,5\u{a0}M")
         #expect(english.short(250_000_000) == "250\u{a0}M" && english.short(999_999) == "999,999")

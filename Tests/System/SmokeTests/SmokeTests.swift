@@ -8,7 +8,7 @@ import Testing
 /// The only test of running services in the default tier, so it must stay short.
 @Suite(
     "All services together", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+    .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct SmokeTests {
     private let children = (1...20).map { number in
         var child = SampleRequest()

@@ -98,7 +98,7 @@ extension CommandResult {
     /// - Parameter delivery: the command, with its checked `reply_to`.
     func disposition(on delivery: Delivery, store: BookingStore) -> Disposition {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
-        if let reply, !reply.ok, !isHarmless { return .answer(delivery, reply) }
+        if let reply, !reply.ok, !isHarmless { return .reply(delivery, reply) }
         var messages = store.messages(for: changes, causedBy: delivery)
         messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery) }
         messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }

@@ -21,9 +21,9 @@ struct Groups: Sendable {
         case nil:
             return .setAside
         case .otherContents:
-            return .answer(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
+            return .reply(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
         case .knownRequest:
-            return .answer(
+            return .reply(
                 delivery, .failed(.requestIDReused, "a request_id is repeated in the group, or is already in use"))
         case .stored(let stored, let areNew):
             bookings = stored

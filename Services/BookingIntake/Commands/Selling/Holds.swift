@@ -27,7 +27,7 @@ struct Holds: Sendable {
         return zip(batch, replies).map { command, reply -> Disposition in
             switch reply {
             case .answered(let hold): command.reply(hold)
-            case .failed(let refusal): .answer(command.delivery, refusal)
+            case .failed(let refusal): .reply(command.delivery, refusal)
             }
         }
     }

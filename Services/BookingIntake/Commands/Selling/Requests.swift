@@ -31,7 +31,7 @@ struct Requests: Sendable {
         if result.conflicts.contains(delivery.id) {
             logger.warning(
                 "request_id reused for a different request", metadata: ["request_id": "\(booking.requestID)"])
-            return .answer(delivery, .failed(.requestIDReused, "another request has used this request_id before"))
+            return .reply(delivery, .failed(.requestIDReused, "another request has used this request_id before"))
         }
         let isNew = result.creators.contains(delivery.id)
         if isNew {

@@ -10,7 +10,7 @@ extension OutgoingMessage {
     /// declare them. Each copy is therefore sent directly to its queue. As in a retry, headers contain the original
     /// exchange and routing key.
     func urgentCopies(along route: Route) -> [OutgoingMessage] {
-        var copy = onlyForUs.message
+        var copy = internalOnly.message
         copy.headers[FailureHeader.exchange] = .text(Exchange.eventBundles)
         copy.headers[FailureHeader.routingKey] = .text(route.key)
         let otherQueues = route.queues.filter { ![QueueName.notifications, QueueName.changedBookings].contains($0) }

@@ -28,7 +28,9 @@ extension StoredBooking {
             messages.append(
                 .event(registration.inEpoch(decision?.epoch), to: Exchange.customerEvents, causedBy: cause))
         }
-        if let award { messages.append(.event(award.inEpoch(decision?.epoch), causedBy: cause, isForUs: false)) }
+        if let award {
+            messages.append(.event(award.inEpoch(decision?.epoch), causedBy: cause, isConsumedInternally: false))
+        }
         return messages
     }
 
@@ -42,8 +44,8 @@ extension StoredBooking {
     func events(of outcome: BookingOutcome, causedBy cause: Delivery?) -> [OutgoingMessage] {
         let isUrgent = outcome.isCausedByAirline
         let event = OutgoingMessage.event(
-            outcome, to: Exchange.bookingNotifications, causedBy: cause, isForUs: !isUrgent,
-            eventForUs: copyForServices(of: outcome))
+            outcome, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: !isUrgent,
+            internalEvent: copyForServices(of: outcome))
         return [event, event.copy(forPublisher: booking.publisher ?? "unknown", outcome.status.rawValue)]
             + (isUrgent ? event.urgentCopies(along: RouteTable.routes.bookingCancelled.route) : [])
     }

@@ -76,7 +76,7 @@ final class InboxClaims: Sendable {
                 state.firstNumbers[cursor.publisher] = min(cursor.first, state.firstNumbers[cursor.publisher] ?? .max)
             }
         }
-        due.ring()
+        due.wake()
     }
 
     /// Claims a batch and passes it to `work`. Each command's start is counted beforehand, so that a crash is recorded.

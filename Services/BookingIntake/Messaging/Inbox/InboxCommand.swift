@@ -21,7 +21,7 @@ enum InboxCommand: Sendable {
             // A row with damaged properties has no routing key.
             self = .refused(.unknown(delivery))
         } else {
-            self = .unknown(delivery.vetted(publisher: nil, logins: logins))
+            self = .unknown(delivery.checkingReplyAddress(publisher: nil, logins: logins))
         }
     }
 

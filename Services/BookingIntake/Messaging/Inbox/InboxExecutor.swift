@@ -52,7 +52,7 @@ struct InboxExecutor: Sendable {
         var order = CommandOrder(finished: Set(batch.filter { $0.entry.result != nil }.map(\.entry.number)))
         var executions: [Int: Execution] = [:]
         for part in Self.transactions(of: batch.filter { $0.entry.result == nil }) {
-            executions.merge(try await broker.watching { try await execute(part, &order) }) { $1 }
+            executions.merge(try await broker.withWatchdog { try await execute(part, &order) }) { $1 }
         }
         CrashPoints.pass(.stored)
         var done: [(delivery: Delivery, disposition: Disposition)] = []
@@ -165,6 +165,6 @@ struct InboxExecutor: Sendable {
             broker.recordRetry(of: entry.delivery, after: error, isRefusal: isRefusal)
         }
         if case .newerReplica = wait, !entry.hasWaited { entry.delivery.logAsUnknown(to: store.logger) }
-        inbox.waiting.ring()
+        inbox.waiting.wake()
     }
 }

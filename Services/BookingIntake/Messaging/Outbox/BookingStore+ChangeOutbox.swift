@@ -100,9 +100,9 @@ extension BookingStore {
         events.flatMap { event in
             let isUrgent = event.reason.isCausedByAirline
             let message = OutgoingMessage.event(
-                event, to: Exchange.bookingNotifications, causedBy: cause, isForUs: !isUrgent)
+                event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: !isUrgent)
             let urgent = isUrgent ? message.urgentCopies(along: RouteTable.routes.bookingChanged.route) : []
-            guard publishesChanges else { return isUrgent ? urgent : [message.onlyForUs] }
+            guard publishesChanges else { return isUrgent ? urgent : [message.internalOnly] }
             return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")] + urgent
         }
     }

@@ -70,7 +70,7 @@ extension BookingStore {
     /// outside of the pool.
     func buildIndexes(url: String, files: TLSFiles) async {
         let connection = PostgresConnection(
-            url: url, applicationName: "booking-intake index", files: files, statementLimit: .seconds(86_400))
+            url: url, applicationName: "booking-intake index", files: files, statementTimeout: .seconds(86_400))
         for index in BackgroundIndex.all {
             await BackgroundJob(index.title, retryDelay: .seconds(60)) {
                 if try await !isBuilt(index) { try await index.build(on: connection) }

@@ -66,7 +66,7 @@ extension BookingStore {
     func serverChecks(_ health: Health) -> [BackgroundJob] {
         [
             BackgroundJob("connection check", every: .seconds(10), startsAtOnce: true) {
-                await pool.checkRoom()
+                await pool.checkConnectionLimit()
                 health.warn("database connections", pool.shortage?.description)
             },
             BackgroundJob("database settings", every: .seconds(60), startsAtOnce: true) {

@@ -46,11 +46,12 @@ struct BookingName: ParsableArguments {
     }
 
     /// Resolves the argument of a command that acts on the booking, and warns if it could also mean another booking.
-    func resolve(_ text: String, before action: String, _ consent: ConfirmationPrompt, _ broker: Broker) async throws
+    func resolve(_ text: String, before action: String, _ confirmation: ConfirmationPrompt, _ broker: Broker)
+        async throws
         -> Target
     {
         let target = try await resolve(text, broker)
-        if by == nil, target.byNumber == nil { try await consent.check(id: text, before: action, broker) }
+        if by == nil, target.byNumber == nil { try await confirmation.check(id: text, before: action, broker) }
         return target
     }
 

@@ -15,7 +15,7 @@ struct Cancel: AsyncParsableCommand {
     @OptionGroup var naming: BookingName
     @Flag(help: "Cancel all bookings of a group.")
     var group = false
-    @OptionGroup var consent: ConfirmationPrompt
+    @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func validate() throws {
@@ -24,10 +24,10 @@ struct Cancel: AsyncParsableCommand {
 
     func run() async throws {
         if group { return try await cancelGroup(booking) }
-        let target = try await naming.resolve(booking, before: "Cancel", consent, broker)
+        let target = try await naming.resolve(booking, before: "Cancel", confirmation, broker)
         let id = target.id
         let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(aboutCancelling: id) }
-        try consent.confirm("Cancel", target, despite: warnings, broker)
+        try confirmation.confirm("Cancel", target, despite: warnings, broker)
         try await broker.execute(BookingCancel(requestID: id)) { queries in
             let booking = await queries.summary(ofID: id)
             let proviso = booking?.outcome?.status == .cancelled ? "" : ", or will be as soon as it is confirmed"
@@ -40,7 +40,7 @@ struct Cancel: AsyncParsableCommand {
         let warnings = try await broker.warnings(about: TripQuery(groupID: id)) {
             $0.warnings(aboutRefunding: $0.confirmed)
         }
-        try consent.confirm("Cancel the whole group?", despite: warnings, broker)
+        try confirmation.confirm("Cancel the whole group?", despite: warnings, broker)
         try await broker.execute(GroupCancel(groupID: id)) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
             guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }

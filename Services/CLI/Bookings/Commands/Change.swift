@@ -29,12 +29,12 @@ struct Change: AsyncParsableCommand {
     var flight: String?
     @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
     var revision: Int?
-    @OptionGroup var consent: ConfirmationPrompt
+    @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func run() async throws {
-        if let email { try consent.check(address: email, broker) }
-        let target = try await naming.resolve(booking, before: "Change", consent, broker)
+        if let email { try confirmation.check(address: email, broker) }
+        let target = try await naming.resolve(booking, before: "Change", confirmation, broker)
         let id = target.id
         try await checkTrip(of: target)
         let before = broker.json ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
@@ -48,7 +48,7 @@ struct Change: AsyncParsableCommand {
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
             booking?.writeFacts()
             guard let before, let booking else { return }
-            let changes = HistoryWords.terminal(for: booking).details(from: before.details, to: booking.details)
+            let changes = HistoryFormatter.terminal(for: booking).details(from: before.details, to: booking.details)
             for line in changes { Output.standard.line(line.printable) }
         }
     }
@@ -58,6 +58,6 @@ struct Change: AsyncParsableCommand {
         var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
         change.phone = contact.phone
         let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(about: change) }
-        try consent.confirm("Change only", target, despite: warnings, broker)
+        try confirmation.confirm("Change only", target, despite: warnings, broker)
     }
 }

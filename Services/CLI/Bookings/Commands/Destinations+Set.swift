@@ -37,7 +37,7 @@ extension Destinations {
         var timeZone: String?
         @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
-        @OptionGroup var consent: ConfirmationPrompt
+        @OptionGroup var confirmation: ConfirmationPrompt
         @OptionGroup var broker: Broker
 
         func validate() throws {
@@ -65,12 +65,12 @@ extension Destinations {
             }
             if let near {
                 let warning = "\"\(name)\" is a new destination and looks like \"\(near)\", which keeps its fare."
-                try consent.require("Register it? It can't be removed.", despite: [warning], broker)
+                try confirmation.require("Register it? It can't be removed.", despite: [warning], broker)
             }
             if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
                 let change = ZoneChange(airport: name, clock: clock)
                 let warnings = try await broker.lookUp { await change.warnings($0) }
-                try consent.confirm("Set the time zone?", despite: warnings, broker)
+                try confirmation.confirm("Set the time zone?", despite: warnings, broker)
             }
             var command = DestinationSet(
                 destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)

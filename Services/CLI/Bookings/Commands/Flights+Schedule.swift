@@ -44,7 +44,7 @@ extension Flights {
         @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
         var force = false
         @OptionGroup var timetable: TimetableOptions
-        @OptionGroup var consent: ConfirmationPrompt
+        @OptionGroup var confirmation: ConfirmationPrompt
         @OptionGroup var broker: Broker
 
         func validate() throws {
@@ -59,7 +59,8 @@ extension Flights {
 
         func run() async throws {
             if let path = timetable.file {
-                let timetable = TimetableRun(options: timetable, isConfirmed: consent.yes, force: force, broker: broker)
+                let timetable = TimetableRun(
+                    options: timetable, isConfirmed: confirmation.yes, force: force, broker: broker)
                 try await timetable.run(path)
             } else if let id {
                 try await schedule(id)
@@ -93,11 +94,11 @@ extension Flights {
             }
             if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
                 // Confirming the prompt is equivalent to --force. --yes is not, because scripts pass it routinely.
-                let asksUser = broker.canAsk && !consent.yes
+                let asksUser = broker.canAsk && !confirmation.yes
                 if asksUser { command.force = true }
                 warnings.append(Self.warning(ofMoving: before) + (asksUser ? "" : " That needs --force."))
             }
-            try consent.require("Save the flight anyway?", despite: warnings, broker)
+            try confirmation.require("Save the flight anyway?", despite: warnings, broker)
             try await broker.execute(command, to: destination) { queries in
                 await report(command, before, airports, queries)
             }

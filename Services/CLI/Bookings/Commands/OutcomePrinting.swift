@@ -31,13 +31,13 @@ extension BookingOutcome {
     fileprivate func show(_ summary: BookingSummary) {
         let output = Output.standard
         let (mark, style): (String, Style) =
-            switch standing {
+            switch displayStatus {
             case .confirmed: ("✔ ", .green)
             case .replaced: ("→ ", .yellow)
             case .cancelled: ("✘ ", .yellow)
             case .rejected: ("✘ ", .red)
             }
-        let reason = standing == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
+        let reason = displayStatus == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
         output.line(
             output.styled(mark, style) + "Booking \(bookingNumber)" + output.styled(" is \(summary.status)", .bold)
                 + reason)

@@ -12,12 +12,12 @@ struct Resend: AsyncParsableCommand {
     @Argument(help: BookingName.help)
     var booking: String
     @OptionGroup var naming: BookingName
-    @OptionGroup var consent: ConfirmationPrompt
+    @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func run() async throws {
         try broker.checkScope(of: BookingResend.routingKey)
-        let id = try await naming.resolve(booking, before: "Resend", consent, broker).id
+        let id = try await naming.resolve(booking, before: "Resend", confirmation, broker).id
         try await broker.execute(BookingResend(requestID: id)) { queries in
             let summary = await queries.summary(ofID: id)
             Output.standard.line("\(summary?.title ?? "The booking") will be mailed again.")

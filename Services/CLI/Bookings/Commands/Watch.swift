@@ -58,7 +58,7 @@ struct Watch: AsyncParsableCommand {
             case .rejected: .red
             case .cancelled: .yellow
             }
-        let status = outcome.event == RoutingKey.bookingChanged ? "changed" : outcome.standing.rawValue
+        let status = outcome.event == RoutingKey.bookingChanged ? "changed" : outcome.displayStatus.rawValue
         let time = outcome.occurredAt.local
         let what =
             outcome.totalPrice.map { Currency(known: outcome.currency).write($0) } ?? outcome.rawReason.map(

@@ -55,7 +55,9 @@ struct BookingSummary: Sendable {
     /// The passenger's name; nil if it is unknown or erased.
     var name: String? { details.passengerName.flatMap { $0.isEmpty ? nil : $0 } }
 
-    var status: String { successor.map { "exchanged, replaced by \($0)" } ?? outcome?.standing.rawValue ?? "pending" }
+    var status: String {
+        successor.map { "exchanged, replaced by \($0)" } ?? outcome?.displayStatus.rawValue ?? "pending"
+    }
 
     /// For example, `14 of Pedro Gil`.
     var numberAndName: String { "\(number)" + (name.map { " of \($0.printable)" } ?? "") }
@@ -97,7 +99,7 @@ struct BookingSummary: Sendable {
     func addContact(to facts: inout Table) {
         if let phone = details.phone, !phone.isEmpty { facts.add(["Phone", .init(phone)]) }
         if let language = details.language {
-            facts.add(["Language", .init(HistoryWords.terminal.languageName(language))])
+            facts.add(["Language", .init(HistoryFormatter.terminal.languageName(language))])
         }
     }
 

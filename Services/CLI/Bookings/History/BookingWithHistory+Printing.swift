@@ -4,12 +4,12 @@ import CarameloLanguages
 import CarameloHistory
 import CarameloTime
 
-extension HistoryWords {
-    static var terminal: HistoryWords { HistoryWords(language: .english, clock: .shown) }
+extension HistoryFormatter {
+    static var terminal: HistoryFormatter { HistoryFormatter(language: .english, clock: .shown) }
 
     /// The wording for a booking's history, with departures in the time zone of the booking's origin.
-    static func terminal(for booking: BookingSummary) -> HistoryWords {
-        HistoryWords(language: .english, clock: booking.airports.origin.shownClock)
+    static func terminal(for booking: BookingSummary) -> HistoryFormatter {
+        HistoryFormatter(language: .english, clock: booking.airports.origin.shownClock)
     }
 }
 
@@ -21,12 +21,12 @@ extension BookingWithHistory {
     ///   - isForPublisher: whether the login is a publisher's, which may not check the installation's health.
     func write(of summary: BookingSummary, relatives: [BookingSummary], isForPublisher: Bool) {
         let output = Output.standard
-        let words = HistoryWords.terminal
+        let words = HistoryFormatter.terminal
         func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
         for line in waitingLines(words, isForPublisher: isForPublisher) { output.line("    " + line.printable) }
         if let steps = history?.steps, !steps.isEmpty {
             heading("History")
-            let details = HistoryWords.terminal(for: summary).details
+            let details = HistoryFormatter.terminal(for: summary).details
             var table = Table([.text(""), .text("")])
             for step in steps {
                 let style: Style? = step.step == .mailFailed ? .red : nil
@@ -48,7 +48,7 @@ extension BookingWithHistory {
     }
 
     /// Describes what a pending booking is waiting for and since when, and which commands wait for its outcome.
-    private func waitingLines(_ words: HistoryWords, isForPublisher: Bool) -> [String] {
+    private func waitingLines(_ words: HistoryFormatter, isForPublisher: Bool) -> [String] {
         var lines: [String] = []
         if booking?.outcome == nil, let since = history?.request?.at {
             let length = Self.length(seconds: (Timestamp.now.milliseconds - since.milliseconds) / 1000)

@@ -41,7 +41,7 @@ struct ImportRun: Sendable {
         let otherLogin: String?
         do throws(ClientError) {
             client = BookingClient(addresses: try BrokerAddresses.find(option: broker.options.url), name: broker.name)
-            try await client.connect(timeout: broker.options.connectLimit)
+            try await client.connect(timeout: broker.options.connectTimeout)
             otherLogin = try await broker.otherLogin(of: client)
         } catch {
             throw ImportFailure(error)

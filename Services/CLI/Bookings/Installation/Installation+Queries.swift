@@ -36,7 +36,7 @@ extension Broker {
     /// Like ``QueryClient/destinations()``, but for a command that can't be sent without the reply. It uses the timeout
     /// for commands.
     func requiredDestinations(by client: BookingClient) async throws(ClientError) -> [Destination]? {
-        await QueryClient(client, deadline: .now + options.commandLimit, scope: scope).destinations()
+        await QueryClient(client, deadline: .now + options.commandTimeout, scope: scope).destinations()
     }
 
     /// Connects, and fetches the destinations.

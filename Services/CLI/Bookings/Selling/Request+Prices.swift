@@ -12,10 +12,10 @@ extension Request {
     func approve(_ requests: [Fields], expecting total: Int?, despite warnings: [String]) async throws -> [Fields]? {
         // A sale from a hold is not quoted, because the hold has its own prices.
         let isQuotedTrip = flightIDs.count > 1 && hold == nil
-        let asksUser = isQuotedTrip && broker.isInteractive && !consent.yes
+        let asksUser = isQuotedTrip && broker.isInteractive && !confirmation.yes
         let checksTripTotal = isQuotedTrip && total != nil
         guard dryRun || asksUser || checksTripTotal else {
-            try consent.confirm("Book these flights?", despite: warnings, broker)
+            try confirmation.confirm("Book these flights?", despite: warnings, broker)
             return requests
         }
         let plan = try await quote(requests)
@@ -27,7 +27,7 @@ extension Request {
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return nil
         }
-        try consent.confirm("Book these flights?", despite: warnings, always: true, broker)
+        try confirmation.confirm("Book these flights?", despite: warnings, always: true, broker)
         return zip(requests, plan.bookings).map { $0.merging(["expected_total": .number($1.totalPrice)]) { $1 } }
     }
 

@@ -73,7 +73,7 @@ struct Request: AsyncParsableCommand {
     var noWait = false
     @Flag(help: "Only show the prices and their total.")
     var dryRun = false
-    @OptionGroup var consent: ConfirmationPrompt
+    @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func run() async throws {
@@ -93,7 +93,7 @@ struct Request: AsyncParsableCommand {
             "hold_id": hold.map(FieldValue.text),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]
-        try consent.check(address: email, broker)
+        try confirmation.check(address: email, broker)
         let (legs, warnings) = try await legs()
         let typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }

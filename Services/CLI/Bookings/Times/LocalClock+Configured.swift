@@ -43,5 +43,5 @@ extension Timestamp {
 
 extension WallTime {
     /// The time in the form `Wednesday, 30 December 2026, 14:30 UTC−5`, in which a wrong date is easier to notice.
-    var inWords: String { "\(Words(language: .english).long(day)), \(minute) \(zone)" }
+    var inWords: String { "\(LocalizedFormatter(language: .english).long(day)), \(minute) \(zone)" }
 }

@@ -67,7 +67,7 @@ struct TimetableFile {
             row.units = units
             for (column, index) in layout.columns {
                 let text = index < source.cells.count ? source.cells[index] : ""
-                row.cells[column] = header.sheet == nil ? text.withoutGuard : text
+                row.cells[column] = header.sheet == nil ? text.formulaUnescaped : text
                 row.formats[column] = source.formats[index]
                 if column.isTime, header.sheet != nil, !text.isEmpty {
                     profiles[index, default: ColumnProfile()].add(source, index)

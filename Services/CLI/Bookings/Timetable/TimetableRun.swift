@@ -103,7 +103,7 @@ struct TimetableRun {
         do throws(ClientError) {
             for indices in plan.batches {
                 let commands = indices.compactMap { plan.entries[$0].command }
-                let answers = try await client.askAll(commands, timeout: broker.options.commandLimit)
+                let answers = try await client.askAll(commands, timeout: broker.options.commandTimeout)
                 for (index, answer) in zip(indices, answers) { plan.entries[index].record(answer) }
             }
         } catch {

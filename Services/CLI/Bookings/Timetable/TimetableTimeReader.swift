@@ -140,7 +140,7 @@ struct TimetableTimeReader {
         if !digits.isEmpty { return "\(digits) \(name) \(rest)" }
         guard case .day(let day) = date(rest, column) else { return text }
         let isWeekday = Language.allCases.contains {
-            Words(language: $0).long(day).folded.hasPrefix(String(name).folded)
+            LocalizedFormatter(language: $0).long(day).folded.hasPrefix(String(name).folded)
         }
         return isWeekday ? rest : text
     }

@@ -29,7 +29,7 @@ extension BookingSummary {
     var isConfirmed: Bool { outcome?.status == .confirmed }
 
     /// False for a booking that an exchange has replaced.
-    var isCancelledWithoutReplacement: Bool { outcome?.standing == .cancelled }
+    var isCancelledWithoutReplacement: Bool { outcome?.displayStatus == .cancelled }
 }
 
 extension [BookingSummary] {

@@ -46,7 +46,7 @@ extension Trips {
             new.email = email.map(Text.trimmed) ?? new.email
             new.phone = contact.phone ?? new.phone
             new.language = contact.language.flatMap(PassengerLanguage.code) ?? new.language
-            return HistoryWords.terminal.details(from: booking.details, to: new)
+            return HistoryFormatter.terminal.details(from: booking.details, to: new)
         }
 
         private func warnings(about bookings: [BookingSummary]) -> [String] {

@@ -8,7 +8,7 @@ extension Trips.ExchangeTrip {
     func send(_ exchange: TripExchange, replacing old: [BookingSummary], _ balance: String) async throws {
         try await broker.connected { client throws(ClientError) in
             let reply = try await TripOptions.mayTimeOut { () throws(ClientError) in
-                try await client.exchange(exchange, of: broker.publisher, timeout: broker.options.commandLimit)
+                try await client.exchange(exchange, of: broker.publisher, timeout: broker.options.commandTimeout)
             }
             switch reply {
             case .answered(let answer) where broker.json: Output.standard.line(JSON.encode(answer))

@@ -74,8 +74,10 @@ struct Chaos: LongRun {
     @Option(
         help: ArgumentHelp("Run another executable as a service.", valueName: "service=path", visibility: .hidden))
     var replace: [Replacement] = []
-    @Option(help: ArgumentHelp("Wait this long for missing effects.", valueName: "seconds", visibility: .hidden))
-    var patience = 120
+    @Option(
+        name: .customLong("patience"),
+        help: ArgumentHelp("Wait this long for missing effects.", valueName: "seconds", visibility: .hidden))
+    var timeoutSeconds = 120
     @Flag(help: ArgumentHelp("Check the run's own services with only the checks of --amqp-url.", visibility: .hidden))
     var fromOutside = false
 
@@ -172,7 +174,7 @@ struct Chaos: LongRun {
         _ setup: Verdict.Setup, _ faults: Set<Fault>, _ amqpURL: String?, _ log: ProgressLog
     ) async throws -> Verdict {
         let binaries = replace.reduce(into: rollout.binaries) { $0[$1.service] = $1.path }
-        let timeout = Duration.seconds(patience)
+        let timeout = Duration.seconds(timeoutSeconds)
         var verdict = try await finish(log) {
             if let amqpURL {
                 return try await DeploymentRun(setup: setup, amqpURL: amqpURL, log: log, timeout: timeout).run()

@@ -140,7 +140,7 @@ struct PrivateRun {
 
     /// Replaces replicas or injects faults, and returns when everything is repaired.
     private func injectFaults(_ testbed: Testbed, _ session: Session) async throws -> NemesisTally {
-        if let signal = rollout.way {
+        if let signal = rollout.signal {
             let done = try await rollout.run(by: signal, on: testbed, session.timeline)
             guard session.load.stopGenerating() else {
                 throw TestFailure("the load ended before all replicas were replaced: raise --seconds")

@@ -61,7 +61,7 @@ extension RequestContext {
     func number(ofBooking number: Int) -> String { localized("no.\u{a0}\(number)", "n.º\u{a0}\(number)") }
 
     func badge(of booking: BookingStatus) -> HTML {
-        let status = booking.outcome?.standing
+        let status = booking.outcome?.displayStatus
         let name =
             switch status {
             case .confirmed: localized("confirmed", "confirmada")

@@ -18,8 +18,8 @@ struct BookingView {
     let deadLetterPageURL: String?
     let context: RequestContext
 
-    var formatter: HistoryWords {
-        HistoryWords(language: context.language, clock: clock, of: details.booking?.outcome, flight: bookedFlight)
+    var formatter: HistoryFormatter {
+        HistoryFormatter(language: context.language, clock: clock, of: details.booking?.outcome, flight: bookedFlight)
     }
 
     /// The booking's current state.

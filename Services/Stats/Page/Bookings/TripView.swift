@@ -35,10 +35,10 @@ struct TripView {
         tag("dl", ["class": "facts"]) {
             fact(context.localized("Sold by", "Vendido por"), outcomes.compactMap(\.publisher).first)
             fact(context.localized("Trip total", "Total del viaje"), total(of: .confirmed))
-            if outcomes.contains(where: { $0.standing == .cancelled }) {
+            if outcomes.contains(where: { $0.displayStatus == .cancelled }) {
                 fact(context.localized("Cancelled", "Cancelado"), total(of: .cancelled))
             }
-            if outcomes.contains(where: { $0.standing == .replaced }) {
+            if outcomes.contains(where: { $0.displayStatus == .replaced }) {
                 fact(context.localized("Exchanged", "Cambiado"), total(of: .replaced))
             }
         }
@@ -58,8 +58,8 @@ struct TripView {
         return legs.values.sorted { rank($0) < rank($1) }
     }
 
-    private func total(of standing: BookingOutcome.Standing) -> String? {
-        outcomes.filter { $0.standing == standing }.compactMap(\.totalPrice).checkedSum.map(context.price)
+    private func total(of displayStatus: BookingOutcome.DisplayStatus) -> String? {
+        outcomes.filter { $0.displayStatus == displayStatus }.compactMap(\.totalPrice).checkedSum.map(context.price)
     }
 
     private var headings: [String] {

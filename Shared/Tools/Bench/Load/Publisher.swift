@@ -68,7 +68,8 @@ struct Publisher: Sendable {
 
     func send(_ command: (key: String, message: AMQPMessage), on connection: inout AMQPConnection) throws {
         try connection.publish(
-            command.message, to: Exchange.bookings, routingKey: command.key, isMandatory: true, isHeld: true, channel: 1
+            command.message, to: Exchange.bookings, routingKey: command.key, isMandatory: true, isBuffered: true,
+            channel: 1
         )
     }
 

@@ -29,7 +29,7 @@ struct SearchPublisher {
         message.replyTo = replyQueue
         message.correlationID = "\(Self.mark)\(number)"
         try connection.publish(
-            message, to: Exchange.bookings, routingKey: RoutingKey.queryFlights, isMandatory: true, isHeld: true,
+            message, to: Exchange.bookings, routingKey: RoutingKey.queryFlights, isMandatory: true, isBuffered: true,
             channel: channel)
     }
 

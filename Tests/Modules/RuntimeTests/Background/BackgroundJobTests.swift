@@ -56,7 +56,7 @@ import Testing
         try await clock.expectSleepers(1)
         clock.advance(seconds: 1)
         try await clock.expectSleepers(2)
-        signal.ring()
+        signal.wake()
         try await clock.expectSleepers(3)
         task.cancel()
         await task.value

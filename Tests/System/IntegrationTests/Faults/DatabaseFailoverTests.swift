@@ -66,7 +66,7 @@ struct DatabaseFailoverTests {
 
     @Test(
         "bookings work through PgBouncer, which shares its sessions between clients",
-        .enabled(if: Pooler.isThere, "\(Pooler.hint)"))
+        .enabled(if: Pooler.isInstalled, "\(Pooler.hint)"))
     func pooler() async throws {
         let pooler = try await Pooler(mode: "transaction", sessions: 3)
         try await TestSystem.with([]) { system in

@@ -45,7 +45,7 @@ struct DatabaseLimitTests {
         }
     }
 
-    @Test("so do replicas behind a pooler in session mode", .enabled(if: Pooler.isThere, "\(Pooler.hint)"))
+    @Test("so do replicas behind a pooler in session mode", .enabled(if: Pooler.isInstalled, "\(Pooler.hint)"))
     func pooler() async throws {
         try await TestSystem.with(["pricing"], isLong: true) { system in
             let pooler = try await Pooler(mode: "session", sessions: 10)

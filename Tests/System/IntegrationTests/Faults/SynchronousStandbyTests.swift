@@ -15,7 +15,7 @@ struct SynchronousStandbyTests {
 
             let waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
             let writer = PostgresConnection(
-                url: url, applicationName: "tests", statementLimit: .seconds(1), connectSeconds: 60)
+                url: url, applicationName: "tests", statementTimeout: .seconds(1), connectSeconds: 60)
             for isTransaction in [false, true] {
                 let before = try await reader.query(waiting)[0].int(0)
                 // On a slow machine the time may be over before the commit.

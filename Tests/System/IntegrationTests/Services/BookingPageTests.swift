@@ -32,7 +32,7 @@ struct BookingPageTests {
 
     @Test(
         "is found, tells its story, and sends its confirmation again",
-        .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+        .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
     func story() async throws {
         let server = try MailServer("{}")
         defer { server.stop() }

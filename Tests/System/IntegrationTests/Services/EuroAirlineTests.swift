@@ -8,7 +8,7 @@ import Testing
 /// Summer time begins on 31 March 2041. The clocks of Tenerife are one hour behind those of Madrid.
 @Suite(
     "An airline in euros with two time zones", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+    .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct EuroAirlineTests {
     private static let token = "the token of these tests"
     private static let timetable = """

@@ -7,7 +7,7 @@ import Testing
 
 @Suite(
     "Replicas of notifier", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+    .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct MailReplicaTests {
     private func environment(port: Int) -> [String: String] {
         ["SMTP_URL": "smtp://127.0.0.1:\(port)", "MAIL_FROM": "bookings@example.com"]

@@ -8,7 +8,7 @@ import Testing
 
 @Suite(
     "Mails", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+    .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct MailTests {
     func environment(_ server: MailServer) -> [String: String] {
         ["SMTP_URL": "smtp://127.0.0.1:\(server.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]

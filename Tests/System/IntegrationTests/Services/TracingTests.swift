@@ -6,7 +6,7 @@ import Testing
 
 @Suite(
     "Tracing", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: Collector.isThere, "\(Collector.hint)"))
+    .enabled(if: Collector.isInstalled, "\(Collector.hint)"))
 struct TracingTests {
     private let trace = "4bf92f3577b34da6a3ce929d0e0e4736"
     private let publisher = "00f067aa0ba902b7"

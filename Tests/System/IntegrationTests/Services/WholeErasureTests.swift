@@ -8,7 +8,7 @@ import Testing
 
 @Suite(
     "Erasure from all stores", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
-    .enabled(if: MailServer.isThere, "\(MailServer.hint)"))
+    .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct WholeErasureTests {
     private let address = "ana+viajes@example.com"
     /// Her name, her addresses and her comment. The booking `luis` has had her address by mistake.

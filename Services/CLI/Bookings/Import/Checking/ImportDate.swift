@@ -72,7 +72,7 @@ enum ImportDate: Equatable {
 
     private static func month(_ name: Substring) -> Int? {
         let start = name.lowercased().prefix(3)
-        return Words.monthNumbers.first { $0.key.prefix(3) == start }?.value
+        return LocalizedFormatter.monthNumbers.first { $0.key.prefix(3) == start }?.value
     }
 }
 

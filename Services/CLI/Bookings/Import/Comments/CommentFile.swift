@@ -140,7 +140,7 @@ struct CommentFile {
     private func send(_ comment: BookingComment, by client: BookingClient) async -> Result<String?, ClientError> {
         do throws(ClientError) {
             let replyBody = try await broker.send(
-                RoutingKey.bookingComment, JSON.encode(comment), by: client, timeout: broker.options.commandLimit)
+                RoutingKey.bookingComment, JSON.encode(comment), by: client, timeout: broker.options.commandTimeout)
             guard case .failed(let reply) = try Answer<CommandReply>(replyBody) else { return .success(nil) }
             let problems = (reply.problems ?? []).map { "\($0.field) \($0.problem)" }
             return .success(([reply.reason] + problems).joined(separator: ": "))

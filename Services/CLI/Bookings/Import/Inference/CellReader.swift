@@ -33,7 +33,7 @@ struct CellReader {
         else { return nil }
         let column = columns[index]
         let first = texts[index]
-        let text = layout.isReport ? first.withoutGuard : first
+        let text = layout.isReport ? first.formulaUnescaped : first
         if text.isSpreadsheetError { return .text(text) }
         if field.isContact, row.formats[column.index]?.isStruck == true, rules.options.struck != .keep { return .other }
         let literal = row.literals[column.index]
@@ -118,7 +118,7 @@ struct CellReader {
             return .text(sign + Spreadsheet.Cell.decimal(amount))
         } catch {
             // Other problems don't depend on the scale, and are reported when the row is checked.
-            return error == .twoReadingsInScale ? refuse("\(text.shown) \(currency.describe(error))") : .text(text)
+            return error == .ambiguousInScale ? refuse("\(text.shown) \(currency.describe(error))") : .text(text)
         }
     }
 

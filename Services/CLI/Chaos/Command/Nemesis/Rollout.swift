@@ -20,7 +20,7 @@ struct Rollout: ParsableArguments, Sendable {
             "Replace every replica of every service instead of injecting faults: end one by sigterm or sigkill, wait until its "
                 + "successor is ready, and go on with the next. The load goes on until all are replaced.",
             valueName: "signal"))
-    var way: Signal?
+    var signal: Signal?
     @Option(help: "With --rollout: the number of rounds.")
     var rounds = 2
     @Option(
@@ -29,7 +29,7 @@ struct Rollout: ParsableArguments, Sendable {
                 + "and so on.", valueName: "folder"))
     var from: String?
 
-    var isEnabled: Bool { way != nil }
+    var isEnabled: Bool { signal != nil }
 
     func validate() throws {
         guard 1...100 ~= rounds else { throw ValidationError("--rounds must be from 1 to 100.") }
@@ -54,7 +54,7 @@ struct Rollout: ParsableArguments, Sendable {
 
     /// The options for the report.
     var setup: Verdict.Setup.Rollout? {
-        way.map { Verdict.Setup.Rollout(signal: $0.rawValue, rounds: rounds, from: from) }
+        signal.map { Verdict.Setup.Rollout(signal: $0.rawValue, rounds: rounds, from: from) }
     }
 
     /// How long the load runs before the first replacement and after the last.

@@ -4,7 +4,7 @@ import CarameloTime
 
 /// Formats a booking's history in one language. An unknown step or reason from a later release is shown as its raw
 /// value.
-package struct HistoryWords {
+package struct HistoryFormatter {
     private let language: Language
     private let clock: LocalClock
     private let times: RouteTimes

@@ -1,6 +1,6 @@
 extension BookingOutcome {
     /// The status of a booking as it is shown to people. Messages give a replaced booking the status `cancelled`.
-    package enum Standing: String, Sendable {
+    package enum DisplayStatus: String, Sendable {
         case confirmed, rejected, cancelled
         case replaced = "exchanged"
     }
@@ -8,7 +8,7 @@ extension BookingOutcome {
     /// The reason of a cancellation by `trip.exchange`.
     package static let exchangedReason = "exchanged"
 
-    package var standing: Standing {
+    package var displayStatus: DisplayStatus {
         switch status {
         case .confirmed: .confirmed
         case .rejected: .rejected

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloTime
 
 /// Formats numbers, amounts and dates in one language.
-package struct Words: Sendable {
+package struct LocalizedFormatter: Sendable {
     package let language: Language
     package let currency: Currency
 
@@ -63,7 +63,7 @@ package struct Words: Sendable {
     /// The numbers of the months (1 to 12), by their lower-case names in both languages.
     package static let monthNumbers = Dictionary(
         uniqueKeysWithValues: Language.allCases.flatMap { language in
-            (1...12).map { (Words(language: language).name(ofMonth: $0).lowercased(), $0) }
+            (1...12).map { (LocalizedFormatter(language: language).name(ofMonth: $0).lowercased(), $0) }
         } + [("setiembre", 9)])
 
     /// `21 Dec`
