@@ -15,7 +15,7 @@ extension ClusterTests {
             try await TestSystem.with(
                 ["booking-intake", "pricing"], servers: cluster.servers, environment: environment
             ) {
-                try await lose(by: fault, $0, cluster)
+                try await loseNode(by: fault, $0, cluster)
             }
         } finally: {
             await cluster.stop()
@@ -29,19 +29,19 @@ extension ClusterTests {
             "BROKER_FAILOVER_SECONDS": "30",
             "FAST_RETRY": "1",
         ]
-        func doctorObjects() async throws -> Bool {
+        func doctorReportsMismatch() async throws -> Bool {
             try await run(TestEnvironment.binaries + "/dead-letter", ["doctor"], environment: environment).output
                 .contains("BROKER_FAILOVER_SECONDS is 30")
         }
         let hasTimeout = try await !system.brokerVersion().lexicographicallyPrecedes([4, 3])
-        #expect(try await doctorObjects() == hasTimeout)
+        #expect(try await doctorReportsMismatch() == hasTimeout)
         let setup = try await run(
             TestEnvironment.binaries + "/bookings", ["broker", "setup"], environment: environment)
         try #require(setup.status == 0, "\(setup.errors)")
-        try await eventually("the doctor accepts the failover time") { try await !doctorObjects() }
+        try await eventually("the doctor accepts the failover time") { try await !doctorReportsMismatch() }
     }
 
-    private func lose(by fault: String, _ system: TestSystem, _ cluster: Cluster) async throws {
+    private func loseNode(by fault: String, _ system: TestSystem, _ cluster: Cluster) async throws {
         try await checkMembers(system)
         if fault == "kill" { try await checkDoctor(system) }
         let ids = try await [system.book().requestID, system.book().requestID]
@@ -62,7 +62,7 @@ extension ClusterTests {
 
         frozen.signal(SIGSTOP)
         let full = renamer.sent + 300
-        renamer.hurry(until: full)
+        renamer.burst(until: full)
         try await eventually("the prefetch is full") { renamer.sent > full + 25 }
         try await cluster.act(fault, 1)
         let loss = ContinuousClock.now

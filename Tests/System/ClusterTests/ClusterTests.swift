@@ -13,7 +13,7 @@ import Testing
 struct ClusterTests {
     private static let rate = 100
     /// The longest allowed time without an outcome, in seconds.
-    private static let longestGap = (killed: 15.0, cut: 45.0)
+    private static let maxGap = (killed: 15.0, cut: 45.0)
 
     private struct Fault {
         let name: String
@@ -47,7 +47,7 @@ struct ClusterTests {
             for node in 1...3 {
                 try await pause(10)
                 let (action, what) = node == 2 ? ("fail", "loses its power") : ("kill", "is killed")
-                faults.append(Fault(name: "node \(node) \(what)", limit: Self.longestGap.killed, start: .now))
+                faults.append(Fault(name: "node \(node) \(what)", limit: Self.maxGap.killed, start: .now))
                 try await cluster.act(action, node)
                 try await pause(20)
                 try await cluster.act("start", node)
@@ -56,7 +56,7 @@ struct ClusterTests {
                 try await pause(15)
                 let whole = more.isEmpty ? "everything" : "the other nodes"
                 faults.append(
-                    Fault(name: "node \(node) disconnected from \(whole)", limit: Self.longestGap.cut, start: .now))
+                    Fault(name: "node \(node) disconnected from \(whole)", limit: Self.maxGap.cut, start: .now))
                 if more.isEmpty {
                     try await cluster.act("cut", node)
                 } else {
@@ -74,8 +74,8 @@ struct ClusterTests {
         }
         isOver.withLock { $0 = true }
         let requests = try await sent
-        try judgeGaps(faults, system)
-        try await judge(requests, system)
+        try checkGaps(faults, system)
+        try await checkResults(requests, system)
     }
 
     private func pause(_ seconds: Int) async throws { try await Task.sleep(for: .seconds(seconds)) }
@@ -115,17 +115,17 @@ struct ClusterTests {
     }
 
     /// Checks the longest time between two outcomes at the notifier, the end of the chain, for each fault.
-    private func judgeGaps(_ faults: [Fault], _ system: TestSystem) throws {
+    private func checkGaps(_ faults: [Fault], _ system: TestSystem) throws {
         let notifier = try #require(system.replicas(of: "notifier").first)
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        let told = notifier.logged.split(separator: "\n").filter { $0.contains("request_id=") }
+        let outcomeTimes = notifier.logged.split(separator: "\n").filter { $0.contains("request_id=") }
             .compactMap { try? Date(String($0.prefix(24)), strategy: format) }
-        #expect(told.count > 1_000)
+        #expect(outcomeTimes.count > 1_000)
         for (index, fault) in faults.enumerated() {
             let end = index + 1 < faults.count ? faults[index + 1].start : .distantFuture
             // The last outcome may have arrived just before the fault.
             let gap =
-                zip(told, told.dropFirst()).filter { $0.0 >= fault.start - 1 && $0.0 < end - 1 }
+                zip(outcomeTimes, outcomeTimes.dropFirst()).filter { $0.0 >= fault.start - 1 && $0.0 < end - 1 }
                 .map { $1.timeIntervalSince($0) }.max() ?? .infinity
             print(
                 "\(fault.name): longest gap between outcomes \(gap.formatted(.number.precision(.fractionLength(1)))) s")
@@ -133,7 +133,7 @@ struct ClusterTests {
         }
     }
 
-    private func judge(_ requests: [SampleRequest], _ system: TestSystem) async throws {
+    private func checkResults(_ requests: [SampleRequest], _ system: TestSystem) async throws {
         let confirmed = requests.filter { $0.price > 0 }
         let children = confirmed.count { $0.age < 12 }
         try await eventually("all settled") {

@@ -26,7 +26,7 @@ final class Renamer: Sendable {
     var sent: Int { state.withLock { $0.sent } }
 
     /// Sends without pauses until so many changes are sent.
-    func hurry(until count: Int) { burstEnd.withLock { $0 = count } }
+    func burst(until count: Int) { burstEnd.withLock { $0 = count } }
 
     /// Sends only `count` more changes.
     /// - Returns: the total number of changes.

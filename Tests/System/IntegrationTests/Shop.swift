@@ -9,9 +9,9 @@ final class Shop {
     static let name = "shop-7"
 
     /// The properties of its commands.
-    enum Manner: CaseIterable {
+    enum CommandStyle: CaseIterable {
         /// `message_id`, `correlation_id` and `reply_to`.
-        case asking
+        case withReply
         /// None of these, so equal commands can't be told apart.
         case bare
     }
@@ -21,26 +21,26 @@ final class Shop {
     /// The `booking.changed` events of each booking, without exact duplicates.
     private var events: [String: Set<[UInt8]>] = [:]
     private var raw: RawChannel
-    private let manner: Manner
+    private let style: CommandStyle
 
     /// The exchanges must exist.
-    init(_ system: TestSystem, _ manner: Manner = .asking) throws {
+    init(_ system: TestSystem, _ style: CommandStyle = .withReply) throws {
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("answers")
         try raw.listen("events", to: "booking_notifications")
         self.raw = raw
-        self.manner = manner
+        self.style = style
     }
 
     // MARK: Sending
 
     /// - Returns: the key of its answer in ``answers``.
     @discardableResult
-    func send(_ key: String, _ body: String, _ manner: Manner? = nil) throws -> String {
+    func send(_ key: String, _ body: String, _ style: CommandStyle? = nil) throws -> String {
         let id = UUID().uuidString
         var message = AMQPMessage(body: Array(body.utf8))
         message.appID = Self.name
-        if manner ?? self.manner == .asking {
+        if style ?? self.style == .withReply {
             message.messageID = id
             message.correlationID = id
             message.replyTo = "answers"
@@ -65,10 +65,10 @@ final class Shop {
     @discardableResult
     func command(
         _ verb: String, _ id: String, _ fields: [String: String] = [:], as publisher: String = Shop.name,
-        _ manner: Manner? = nil
+        _ style: CommandStyle? = nil
     ) throws -> String {
         let members = ([("request_id", id)] + fields.sorted { $0.key < $1.key }).map { #""\#($0.0)": "\#($0.1)""# }
-        return try send("booking.\(verb).\(publisher)", "{\(members.joined(separator: ", "))}", manner)
+        return try send("booking.\(verb).\(publisher)", "{\(members.joined(separator: ", "))}", style)
     }
 
     /// Sends a change for each name.
@@ -83,7 +83,7 @@ final class Shop {
             {"flight_id": "\(flight)", "destination": "\(destination)", "departs_at": "2100-01-01T00:00:00Z", \
             "seats": \(seats)}
             """
-        return try send("flight.schedule", body, .asking)
+        return try send("flight.schedule", body, .withReply)
     }
 
     // MARK: Receiving

@@ -8,21 +8,22 @@ extension TestSystem {
     /// - Returns: what it has printed.
     @discardableResult
     func command(
-        _ line: String, _ more: String..., as url: String? = nil, status: Int32 = 0,
+        _ line: String, _ arguments: String..., as url: String? = nil, status: Int32 = 0,
         sourceLocation: SourceLocation = #_sourceLocation
     ) async throws -> String {
-        let done = try await run(
-            TestEnvironment.binaries + "/bookings", line.split(separator: " ").map(String.init) + more,
+        let result = try await run(
+            TestEnvironment.binaries + "/bookings", line.split(separator: " ").map(String.init) + arguments,
             environment: environment.merging(url.map { ["AMQP_URL": $0] } ?? [:]) { $1 })
-        try #require(done.status == status, "\(line): \(done.output)\(done.errors)", sourceLocation: sourceLocation)
-        return done.output + done.errors
+        try #require(
+            result.status == status, "\(line): \(result.output)\(result.errors)", sourceLocation: sourceLocation)
+        return result.output + result.errors
     }
 
     /// Runs `bookings health --json`.
     func health() async throws -> (isWell: Bool, text: String) {
-        let done = try await run(
+        let result = try await run(
             TestEnvironment.binaries + "/bookings", ["health", "--json"], environment: environment)
-        return (done.status == 0, done.output)
+        return (result.status == 0, result.output)
     }
 
     /// Makes a publisher's user with `helm/publishers`.
@@ -30,10 +31,10 @@ extension TestSystem {
     func addPublisher(_ kind: String) async throws -> (name: String, url: String) {
         // All vhosts share their users.
         let user = "\(kind)-\(name)"
-        let made = try await run(projectFile("helm/publishers").path, [user], environment: ["VHOST": name])
-        try #require(made.status == 0, "\(made.errors)")
-        try await broker("POST", "definitions", made.output)
-        let password = try #require(made.errors.firstMatch(of: /: (\w+)\n/)?.1)
+        let created = try await run(projectFile("helm/publishers").path, [user], environment: ["VHOST": name])
+        try #require(created.status == 0, "\(created.errors)")
+        try await broker("POST", "definitions", created.output)
+        let password = try #require(created.errors.firstMatch(of: /: (\w+)\n/)?.1)
         return (user, amqpURL.replacing("//guest:guest@", with: "//\(user):\(password)@"))
     }
 }

@@ -30,10 +30,11 @@ extension TestSystem {
     ) async throws -> String {
         let shell = isRedirected ? ["/bin/sh", "-c", #"exec "$@" >/dev/null"#, "sh"] : []
         let command = shell + [TestEnvironment.binaries + "/bookings"] + line.split(separator: " ").map(String.init)
-        let done = try await run(
+        let result = try await run(
             "/usr/bin/python3", ["-c", Self.terminal, keys] + command,
             environment: environment.merging(["NO_COLOR": "1"]) { $1 })
-        try #require(done.status == status, "\(line): \(done.output)\(done.errors)", sourceLocation: sourceLocation)
-        return done.output
+        try #require(
+            result.status == status, "\(line): \(result.output)\(result.errors)", sourceLocation: sourceLocation)
+        return result.output
     }
 }

@@ -69,16 +69,16 @@ struct AftersalesTests {
             #expect(moved.first?.before.departsAt == Timestamp("2100-01-01T00:00:00Z"))
 
             // The family does not fit any more when the first passenger has a seat; the last one does.
-            let end = #"{"flight_id": "F1", "move_to": "F2""#
-            let answer = CommandReply.cancelled(moved: 2, cancelled: 2)
-            #expect(try await system.ask("flight.cancel", end + #", "preview": true}"#) == answer)
+            let cancelPrefix = #"{"flight_id": "F1", "move_to": "F2""#
+            let reply = CommandReply.cancelled(moved: 2, cancelled: 2)
+            #expect(try await system.ask("flight.cancel", cancelPrefix + #", "preview": true}"#) == reply)
             #expect(try await system.ask("query.flight", #"{"flight_id": "F1"}"#, as: Flight.self).seatsTaken == 4)
-            #expect(try await system.ask("flight.cancel", end + "}") == answer)
-            #expect(try await system.ask("flight.cancel", end + "}") == .cancelled(moved: 0, cancelled: 0))
-            let told = await read(4, from: &stream)
-            #expect(Set(changes(told).map(\.booking.requestID)) == [first.id, last.id])
-            #expect(changes(told).allSatisfy { $0.reason == .flightCancelled && $0.booking.flightID == "F2" })
-            let cancelled = told.compactMap { try? $0.outcome() }.filter { $0.status == .cancelled }
+            #expect(try await system.ask("flight.cancel", cancelPrefix + "}") == reply)
+            #expect(try await system.ask("flight.cancel", cancelPrefix + "}") == .cancelled(moved: 0, cancelled: 0))
+            let events = await read(4, from: &stream)
+            #expect(Set(changes(events).map(\.booking.requestID)) == [first.id, last.id])
+            #expect(changes(events).allSatisfy { $0.reason == .flightCancelled && $0.booking.flightID == "F2" })
+            let cancelled = events.compactMap { try? $0.outcome() }.filter { $0.status == .cancelled }
             #expect(Set(cancelled.map(\.requestID)) == Set(family.map(\.id)))
             #expect(cancelled.allSatisfy { $0.reason == .flightCancelled })
             #expect(try await system.book(request(on: "F1")).reason == .flightCancelled)
@@ -129,8 +129,8 @@ struct AftersalesTests {
                 "WITH new AS (INSERT INTO logins VALUES ('shop-7') RETURNING 1) SELECT count(*)::int FROM new")
             try await eventually("the name is taken") {
                 let other = SampleRequest()
-                let answer = try await shop.request(other.body, requestID: other.id, timeout: .hang)
-                return try JSON.decode(BookingOutcome.self, from: answer).publisher == "unknown"
+                let reply = try await shop.request(other.body, requestID: other.id, timeout: .hang)
+                return try JSON.decode(BookingOutcome.self, from: reply).publisher == "unknown"
             }
             var raw = try RawChannel(system.amqpURL)
             let forged = SampleRequest()
@@ -139,8 +139,8 @@ struct AftersalesTests {
             try raw.publish(forged.body, key: "booking.request", replyTo: "shop-7.outcomes")
             try raw.publish(Array(body.utf8), key: "query.booking", replyTo: "shop-7.outcomes")
             try raw.publish(plain.body, key: "booking.request", replyTo: "no-login.outcomes")
-            let answers = try raw.take(1) + raw.take(2, within: 1)
-            #expect(answers.map(\.routingKey) == ["no-login.outcomes"])
+            let replies = try raw.take(1) + raw.take(2, within: 1)
+            #expect(replies.map(\.routingKey) == ["no-login.outcomes"])
             await shop.close()
         }
     }
@@ -157,18 +157,18 @@ struct AftersalesTests {
             }
             #expect(try await comment("Todo mal", 6).code == .invalidRequest)
             #expect(try await comment("El vuelo salió muy tarde y perdieron mi maleta.", 1) == .done)
-            var figures = CommentFigures()
-            figures.negative = 1
-            figures.rating = 1
-            #expect(try await system.report().comments == figures)
+            var expected = CommentFigures()
+            expected.negative = 1
+            expected.rating = 1
+            #expect(try await system.report().comments == expected)
             // The latest text counts.
             #expect(try await comment("La tripulación fue muy amable.", 5) == .done)
-            figures.negative = 0
-            figures.positive = 1
-            figures.rating = 5
+            expected.negative = 0
+            expected.positive = 1
+            expected.rating = 5
             let today = Day(of: .now, secondsFromGMT: -5 * 3600)
             let month = try await system.report(ReportQuery(from: today, to: today, by: .day))
-            #expect(month.comments == figures && month.periods?.first?.comments == figures)
+            #expect(month.comments == expected && month.periods?.first?.comments == expected)
             let list = try await system.ask("query.comments", #"{"sentiment": "positive"}"#, as: CommentList.self)
             #expect(list.comments.map(\.topics) == [[.staff]])
 
@@ -186,10 +186,10 @@ struct AftersalesTests {
                 ["comment", "--columns", "Reserva=request_id", "--file", file.path], environment: system.environment)
             #expect(sent.status == 1 && sent.output.contains("Comments kept: 1, refused: 1"))
             #expect(sent.errors.contains("line 4: Nothing was found with that name or id"))
-            figures.negative = 1
-            figures.positive = 0
-            figures.rating = 1
-            #expect(try await system.report().comments == figures)
+            expected.negative = 1
+            expected.positive = 0
+            expected.rating = 1
+            #expect(try await system.report().comments == expected)
 
             try await system.client.publish(
                 ClientMessage("booking.request", Array(#"{"mail": "ana@example.com"}"#.utf8)), timeout: .hang)

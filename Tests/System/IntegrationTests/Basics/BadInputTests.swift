@@ -47,7 +47,7 @@ struct BadInputTests {
     }
 
     @Test("requests that a library has packed are booked as what they contain")
-    func packed() async throws {
+    func wrappedRequests() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var raw = try RawChannel(system.amqpURL)
             let requests = (0..<6).map { _ in SampleRequest() }
@@ -71,7 +71,7 @@ struct BadInputTests {
     }
 
     @Test("binary properties are returned unchanged")
-    func strangeProperties() async throws {
+    func binaryProperties() async throws {
         try await TestSystem.with { system in
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("answers")
@@ -111,8 +111,8 @@ struct BadInputTests {
     func commands() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             let wrong = Array(#"{"destination": "", "base_fare": -1, "tax": 1, "pet_tax": 1}"#.utf8)
-            let answer = try await system.client.ask("destination.set", wrong, timeout: .hang)
-            let reply = try JSON.decode(CommandReply.self, from: answer)
+            let replyBody = try await system.client.ask("destination.set", wrong, timeout: .hang)
+            let reply = try JSON.decode(CommandReply.self, from: replyBody)
             #expect(reply.code == .invalidRequest)
             #expect(reply.problems?.map(\.field) == ["destination", "base_fare"])
             var raw = try RawChannel(system.amqpURL)
@@ -126,8 +126,8 @@ struct BadInputTests {
                 ("booking.request", "{}", "request_id"), ("booking.request", "no JSON", "body"),
                 ("booking.cancel", #"{"request_id": ""}"#, "request_id"), ("flight.schedule", "[]", "body"),
             ] {
-                let answer = try await system.client.ask(key, Array(body.utf8), timeout: .hang)
-                let reply = try JSON.decode(CommandReply.self, from: answer)
+                let replyBody = try await system.client.ask(key, Array(body.utf8), timeout: .hang)
+                let reply = try JSON.decode(CommandReply.self, from: replyBody)
                 #expect(reply.code == .invalidRequest)
                 #expect(reply.problems?.map(\.field) == [field], "\(body)")
             }

@@ -6,7 +6,7 @@ import Testing
 @Suite("Cancellations", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BookingCancellationTests {
     @Test("take back exactly what the booking added, once, even if the settings for candies have changed")
-    func takesBack() async throws {
+    func reversesBooking() async throws {
         try await TestSystem.with(TestSystem.services + TestSystem.services) { system in
             var child = SampleRequest()
             child.age = 5

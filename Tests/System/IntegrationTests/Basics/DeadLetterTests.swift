@@ -11,7 +11,7 @@ struct DeadLetterTests {
     static let services = ["booking-intake", "pricing", "candy-accounting", "stats", "dead-letter"]
 
     /// A message that a service gave up, in a test's own words.
-    func givenUp(
+    func makeLetter(
         _ body: [UInt8], id: String = UUID().uuidString, queue: String = "booking-intake.requests", reason: String,
         detail: String = "it would not", key: String = "booking.request"
     ) -> ClientMessage {
@@ -29,43 +29,43 @@ struct DeadLetterTests {
     func command(
         _ system: TestSystem, _ arguments: String..., status: Int32 = 0
     ) async throws -> String {
-        let done = try await run(
+        let result = try await run(
             TestEnvironment.binaries + "/dead-letter", arguments, environment: system.environment)
-        #expect(done.status == status, "\(arguments): \(done.output)\(done.errors)")
-        return done.output + done.errors
+        #expect(result.status == status, "\(arguments): \(result.output)\(result.errors)")
+        return result.output + result.errors
     }
 
     func letters(_ system: TestSystem, _ arguments: String...) async throws -> [[String: Any]] {
-        let done = try await run(
+        let result = try await run(
             TestEnvironment.binaries + "/dead-letter", ["list", "--json"] + arguments, environment: system.environment)
-        return try done.output.split(separator: "\n").map {
+        return try result.output.split(separator: "\n").map {
             try JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any] ?? [:]
         }
     }
 
     func count(_ system: TestSystem, _ arguments: String...) async throws -> Int {
-        var question = LetterQuestion()
-        question.limit = 1
-        question.selection.reason = arguments.first
-        question.selection.status = arguments.count > 1 ? .init(rawValue: arguments[1]) : nil
-        let answer = try await system.client.ask(
-            "dead-letter.list", question, as: LetterPage.self, timeout: .hang)
-        guard case .answered(let page) = answer else { return -1 }
+        var query = LetterQuestion()
+        query.limit = 1
+        query.selection.reason = arguments.first
+        query.selection.status = arguments.count > 1 ? .init(rawValue: arguments[1]) : nil
+        let reply = try await system.client.ask(
+            "dead-letter.list", query, as: LetterPage.self, timeout: .hang)
+        guard case .answered(let page) = reply else { return -1 }
         return page.total ?? -1
     }
 
     @Test("500 letters of three kinds: one is mended, one replayed as a canary, one stays")
     func threeKinds() async throws {
         try await TestSystem.with(Self.services) { system in
-            let passing = (0..<300).map { _ in SampleRequest() }
+            let valid = (0..<300).map { _ in SampleRequest() }
             let broken = (0..<3).map { number in
                 var request = SampleRequest()
                 request.id = "not an id \(number)"
                 return request
             }
             try await system.client.publish(
-                passing.map { givenUp($0.body, reason: "retries_exhausted", detail: "timeout 12") }
-                    + (0..<197).map { givenUp(Array("no JSON \($0)".utf8), reason: "not_json_object") },
+                valid.map { makeLetter($0.body, reason: "retries_exhausted", detail: "timeout 12") }
+                    + (0..<197).map { makeLetter(Array("no JSON \($0)".utf8), reason: "not_json_object") },
                 timeout: .hang)
             // These really fail.
             try await system.client.publish(

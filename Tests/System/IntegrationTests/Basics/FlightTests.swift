@@ -77,9 +77,9 @@ struct FlightTests {
             #expect(try await changes.allSatisfy { $0.ok || $0.code == .seatsTaken })
             let confirmed = outcomes.filter { $0.status == .confirmed }
             #expect(outcomes.filter { $0.status == .rejected }.allSatisfy { $0.reason == .wrongDestination })
-            let known = try await flight("F1", system)
-            #expect(known.seatsTaken == confirmed.count)
-            #expect(known.destination == (confirmed.isEmpty ? "Cali" : "San Andrés"))
+            let stored = try await flight("F1", system)
+            #expect(stored.seatsTaken == confirmed.count)
+            #expect(stored.destination == (confirmed.isEmpty ? "Cali" : "San Andrés"))
 
             #expect(try await schedule("F2", to: "Cali", seats: 9, revision: 1, system) == .done)
             #expect(try await schedule("F2", seats: 9, revision: 2, system) == .done)
@@ -108,9 +108,9 @@ struct FlightTests {
             #expect(try await schedule("full", seats: 0, revision: 1, system) == .done)
             #expect(try await schedule("free", seats: 1, revision: 1, system) == .done)
             func quote(_ flight: String?) async throws -> Quote {
-                let question = QuoteRequest(
+                let query = QuoteRequest(
                     destination: "San Andrés", hasPet: true, hasPromotion: true, flightID: flight)
-                let body = String(decoding: JSON.encode(question), as: UTF8.self)
+                let body = String(decoding: JSON.encode(query), as: UTF8.self)
                 return try await system.ask("query.quote", body, as: Quote.self)
             }
             let plain = try await quote(nil)
@@ -124,7 +124,7 @@ struct FlightTests {
                 #expect((quote.totalPrice, quote.discount) == (plain.totalPrice, plain.discount))
             }
             #expect(try await flight("free", system).seatsTaken == 0)
-            for (flight, said) in [
+            for (flight, expectedText) in [
                 ("full", "Flight full can't be booked: the flight is full."),
                 ("free", "Flight free can be booked now."),
             ] {
@@ -133,7 +133,8 @@ struct FlightTests {
                     ["quote", "--destination", "San Andrés", "--flight", flight],
                     environment: system.environment)
                 #expect(
-                    shown.status == 0 && shown.output.contains("345,600") && shown.output.contains(said), "\(shown)")
+                    shown.status == 0 && shown.output.contains("345,600") && shown.output.contains(expectedText),
+                    "\(shown)")
             }
             let nowhere = #"{"destination": "Nowhere", "flight_id": "free"}"#
             #expect(try await system.ask("query.quote", nowhere).code == .unknownDestination)

@@ -31,8 +31,8 @@ struct GroupBookingTests {
     }
 
     private func book(_ group: String, _ system: TestSystem) async throws -> GroupAnswer {
-        let answer = try await system.client.requestGroup(Array(group.utf8), timeout: .hang)
-        return try JSON.decode(GroupAnswer.self, from: answer)
+        let reply = try await system.client.requestGroup(Array(group.utf8), timeout: .hang)
+        return try JSON.decode(GroupAnswer.self, from: reply)
     }
 
     func seatsTaken(_ flight: String, _ system: TestSystem) async throws -> Int {
@@ -44,11 +44,11 @@ struct GroupBookingTests {
         try await TestSystem.with(["booking-intake", "booking-intake", "pricing", "stats"]) { system in
             try await schedule("F1", seats: 4, system)
             let first = family(3, flight: "F1")
-            let answer = try await book(group("g1", first), system)
-            #expect(answer.bookings.map(\.requestID) == first.map(\.id))
-            #expect(answer.bookings.map(\.status) == [.confirmed, .confirmed, .confirmed])
-            #expect(answer.bookings.map(\.totalPrice) == first.map(\.price))
-            #expect(try await book(group("g1", first), system) == answer)
+            let reply = try await book(group("g1", first), system)
+            #expect(reply.bookings.map(\.requestID) == first.map(\.id))
+            #expect(reply.bookings.map(\.status) == [.confirmed, .confirmed, .confirmed])
+            #expect(reply.bookings.map(\.totalPrice) == first.map(\.price))
+            #expect(try await book(group("g1", first), system) == reply)
             #expect(try await seatsTaken("F1", system) == 3)
 
             // One seat is left: the first could have it, the second can't.

@@ -43,7 +43,7 @@ struct LifecycleTests {
     }
 
     @Test("an unfinished HTTP request doesn't delay the end of a service")
-    func unendingRequest() async throws {
+    func unfinishedRequest() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             let process = try #require(system.replicas(of: "dead-letter").first)
             let script = """

@@ -13,10 +13,10 @@ struct OperationsPortTests {
                 "GET /readyz HTTP/1.1\r\nHost: h\r\n\r\n",
                 "GET /readyz HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n",
             ] {
-                let answer = try #require(try await pricing.exchange(request), "\(request) was not closed")
-                #expect(answer.hasPrefix("HTTP/1.1 200 OK\r\n"))
-                #expect(answer.lowercased().contains("\r\nconnection: close\r\n"))
-                #expect(answer.hasSuffix("\r\n\r\nready\n"))
+                let response = try #require(try await pricing.exchange(request), "\(request) was not closed")
+                #expect(response.hasPrefix("HTTP/1.1 200 OK\r\n"))
+                #expect(response.lowercased().contains("\r\nconnection: close\r\n"))
+                #expect(response.hasSuffix("\r\n\r\nready\n"))
             }
             let metrics = try #require(try await pricing.exchange("GET /metrics HTTP/1.0\r\n\r\n"))
             let parts = metrics.components(separatedBy: "\r\n\r\n")

@@ -40,11 +40,11 @@ struct OrderTests {
                 pairs.flatMap { [try shop.schedule("A\($0)", seats: 1), try shop.schedule("B\($0)", seats: 0)] })
             for number in pairs { try shop.request("b\(number)", on: "A\(number)") }
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 20 }
-            let ends = try pairs.map { number in
+            let cancellations = try pairs.map { number in
                 try shop.schedule("B\(number)", seats: 1)
                 return try shop.send("flight.cancel", #"{"flight_id": "A\#(number)", "move_to": "B\#(number)"}"#)
             }
-            #expect(try await shop.answers(to: ends) == pairs.map { _ in .cancelled(moved: 1, cancelled: 0) })
+            #expect(try await shop.answers(to: cancellations) == pairs.map { _ in .cancelled(moved: 1, cancelled: 0) })
         }
     }
 

@@ -23,13 +23,13 @@ struct PublisherOptionTests {
                 "customer ana@example.com", "comments", "forecast", "advice", "ask Hola", "forget ana@example.com",
                 "flight passengers F1", "flight cancel F1 --yes",
             ] {
-                let said = try await system.command("\(line) --publisher shop-8", status: 64)
-                #expect(said.contains("can't be limited to one"), "\(line): \(said)")
+                let output = try await system.command("\(line) --publisher shop-8", status: 64)
+                #expect(output.contains("can't be limited to one"), "\(line): \(output)")
             }
             #expect(try await system.command("status own").contains("Ana"))
             try await system.command("quote --destination Cali --publisher shop-8")
-            let twin = try await system.command("request --id own \(Self.passenger) --publisher shop-8")
-            #expect(twin.contains("belongs to shop-7, not to shop-8"), "\(twin)")
+            let duplicate = try await system.command("request --id own \(Self.passenger) --publisher shop-8")
+            #expect(duplicate.contains("belongs to shop-7, not to shop-8"), "\(duplicate)")
 
             let query = BookingQuery(requestID: "own")
             guard case .answered = try await system.client.ask(query, of: "shop-7", timeout: .hang),

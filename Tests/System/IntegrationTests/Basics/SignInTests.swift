@@ -11,24 +11,24 @@ struct SignInTests {
         let settings = ["HTTP_USER_HEADER": "X-Forwarded-User", "HTTP_TRUSTED_PROXIES": "127.0.0.1"]
         try await TestSystem.with(["dead-letter"], environment: settings) { system in
             let trusting = system.replicas(of: "dead-letter")[0]
-            let elsewhere = try system.start("dead-letter", environment: ["HTTP_TRUSTED_PROXIES": "10.0.0.0/8"])
+            let untrusting = try system.start("dead-letter", environment: ["HTTP_TRUSTED_PROXIES": "10.0.0.0/8"])
             let withToken = try system.start("dead-letter", environment: ["HTTP_ADMIN_TOKEN": Self.token])
             try await system.ready()
             try await system.client.publish(
                 ClientMessage("elsewhere", Array("no JSON".utf8), to: "dead-letters"), timeout: .hang)
             try await eventually("the letter") { try await system.deadLetters().count == 1 }
             let id = try #require(try await system.deadLetters().first?["id"] as? String)
-            let passedOn = ["X-Forwarded-For": "192.0.2.1"]
-            let ana = passedOn.merging(["X-Forwarded-User": "ana@example.com"]) { $1 }
+            let forwarded = ["X-Forwarded-For": "192.0.2.1"]
+            let ana = forwarded.merging(["X-Forwarded-User": "ana@example.com"]) { $1 }
             func discard(at replica: ServiceProcess, _ headers: [String: String]) async throws -> Int {
                 try await replica.ask("/discard", form: ["id": id, "why": "a test", "by": "bo"], headers: headers)
                     .status
             }
 
             // The address in X-Forwarded-For is not that of the connection.
-            let posing = ana.merging(["X-Forwarded-For": "10.1.2.3"]) { $1 }
+            let spoofed = ana.merging(["X-Forwarded-For": "10.1.2.3"]) { $1 }
             for (replica, headers, status) in [
-                (elsewhere, posing, 403), (trusting, passedOn, 403), (withToken, passedOn, 401),
+                (untrusting, spoofed, 403), (trusting, forwarded, 403), (withToken, forwarded, 401),
             ] {
                 #expect(try await replica.ask("/letters/\(id)/body", headers: headers).status == status)
                 #expect(try await discard(at: replica, headers) == status)
@@ -55,11 +55,11 @@ struct SignInTests {
     func downloads() async throws {
         try await TestSystem.with(["dead-letter", "stats"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             let letters = system.replicas(of: "dead-letter")[0]
-            let figures = system.replicas(of: "stats")[0]
+            let stats = system.replicas(of: "stats")[0]
             let downloads =
                 ["/export", "/letters/0123456789abcdef/body", "/replays/x/progress"].map { (letters, $0) }
                 + ["/rows", "/destinations", "/forecast", "/advice", "/flights", "/comments"].map {
-                    (figures, $0 + "?file=csv")
+                    (stats, $0 + "?file=csv")
                 }
             for (replica, path) in downloads {
                 let refused = try await replica.ask(path)
@@ -67,10 +67,10 @@ struct SignInTests {
                 // After the login a browser gets the file.
                 #expect(refused.body.contains(#"name="to" value="\#(path)""#), "\(path)")
             }
-            for (replica, path) in [(letters, "/letters"), (figures, "/rows")] {
+            for (replica, path) in [(letters, "/letters"), (stats, "/rows")] {
                 #expect(try await replica.ask(path).status == 303)
             }
-            for (replica, path) in [(letters, "/export"), (figures, "/destinations?file=csv")] {
+            for (replica, path) in [(letters, "/export"), (stats, "/destinations?file=csv")] {
                 let file = try await replica.ask(path, headers: ["Authorization": "Bearer \(Self.token)"])
                 #expect(file.status == 200 && file.headers["content-disposition"]?.hasPrefix("attachment") == true)
             }

@@ -7,18 +7,20 @@ import Testing
 
 extension AftersalesTests {
     @Test("what a killed process had stored of a flight's end is announced, and not for ever")
-    func unannounced() async throws {
-        let moments = TestEnvironment.folder + "/moments-" + UUID().uuidString
-        try FileManager.default.createDirectory(atPath: moments, withIntermediateDirectories: true)
-        try await TestSystem.with(["booking-intake", "pricing"], environment: ["CARAMELO_CRASH_POINTS": moments]) {
+    func unpublishedEvents() async throws {
+        let crashPointFolder = TestEnvironment.folder + "/moments-" + UUID().uuidString
+        try FileManager.default.createDirectory(atPath: crashPointFolder, withIntermediateDirectories: true)
+        try await TestSystem.with(
+            ["booking-intake", "pricing"], environment: ["CARAMELO_CRASH_POINTS": crashPointFolder]
+        ) {
             system in
             try await schedule("F1", seats: 2, system)
             try await schedule("F2", seats: 1, system)
             for _ in 1...2 { #expect(try await system.book(request(on: "F1")).status == .confirmed) }
             try system.start("notifier")
-            try Data().write(to: URL(filePath: moments + "/stored:inbox:flight.cancel"))
-            let end = JSON.encode(FlightCancel(flightID: "F1", moveTo: "F2", preview: false))
-            try await system.client.publish(ClientMessage("flight.cancel", end), timeout: .hang)
+            try Data().write(to: URL(filePath: crashPointFolder + "/stored:inbox:flight.cancel"))
+            let cancellation = JSON.encode(FlightCancel(flightID: "F1", moveTo: "F2", preview: false))
+            try await system.client.publish(ClientMessage("flight.cancel", cancellation), timeout: .hang)
             try await eventually("it is killed") { !system.replicas(of: "booking-intake")[0].isRunning }
             // As a replica does that was still announcing the confirmations.
             _ = try await system.stored("WITH gone AS (DELETE FROM announcements) SELECT 0")
@@ -53,12 +55,12 @@ extension AftersalesTests {
                 try await group.waitForAll()
             }
             var stream = try await system.client.outcomes { _ in }.makeAsyncIterator()
-            async let answer = system.ask("flight.cancel", #"{"flight_id": "F1", "move_to": "F2"}"#)
+            async let reply = system.ask("flight.cancel", #"{"flight_id": "F1", "move_to": "F2"}"#)
             for _ in 0..<3 {
                 try system.crash("booking-intake")
                 try await system.ready()
             }
-            #expect(try await answer.ok)
+            #expect(try await reply.ok)
             // What was not announced before a kill is announced later, with the same id.
             var moved: [String: Set<String>] = [:]
             var cancelled: Set<String> = []

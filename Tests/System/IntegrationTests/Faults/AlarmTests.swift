@@ -11,16 +11,16 @@ struct AlarmTests {
 
     @Test("stop services that publish, but lose nothing and no acknowledgement")
     func alarms() async throws {
-        try await PrivateServers.with("alarms", only: "rabbitmq") { own in
+        try await PrivateServers.with("alarms", only: "rabbitmq") { privateServers in
             for (setting, alarm, normal) in [
                 ("set_vm_memory_high_watermark", "0.00001", "0.4"), ("set_disk_free_limit", "900GB", "50MB"),
             ] {
                 let services = ["booking-intake", "candy-accounting", "stats", "dead-letter"]
-                try await TestSystem.with(services, servers: own.servers) { system in
+                try await TestSystem.with(services, servers: privateServers.servers) { system in
                     try await attempt {
-                        try await book(system) { try await own.rabbitmqctl([setting, $0 ? alarm : normal]) }
+                        try await book(system) { try await privateServers.rabbitmqctl([setting, $0 ? alarm : normal]) }
                     } finally: {
-                        try? await own.rabbitmqctl([setting, normal])
+                        try? await privateServers.rabbitmqctl([setting, normal])
                     }
                 }
             }
@@ -29,7 +29,7 @@ struct AlarmTests {
 
     /// Books before, during and after an alarm.
     private func book(_ system: TestSystem, setAlarm: (Bool) async throws -> Void) async throws {
-        let waiting = try await fill(system)
+        let waiting = try await fillQueues(system)
         try await setAlarm(true)
 
         // A service that doesn't publish goes on, and its acknowledgements get through.
@@ -70,16 +70,16 @@ struct AlarmTests {
         #expect(try await pricing.get("metrics").body.contains("caramelo_reconnects_total") == false)
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("probe")
-        var told: Set<[UInt8]> = []
-        while told.count < Self.confirmed + Self.rejected {
-            told.insert(try #require(try raw.take(1).first).message.body)
+        var outcomes: Set<[UInt8]> = []
+        while outcomes.count < Self.confirmed + Self.rejected {
+            outcomes.insert(try #require(try raw.take(1).first).message.body)
         }
         #expect(try await system.deadLetters().isEmpty)
     }
 
     /// Fills the queues of the two services that don't run yet.
     /// - Returns: the number of messages that wait for pricing. Each may be a bundle.
-    private func fill(_ system: TestSystem) async throws -> Int {
+    private func fillQueues(_ system: TestSystem) async throws -> Int {
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("probe", to: "booking_notifications")
         raw.close()
@@ -98,8 +98,8 @@ struct AlarmTests {
         let waiting = try publisher.waiting(in: "pricing.accepted", arguments: ["x-queue-type": .text("quorum")])
         publisher.close()
         try await eventually("the broker's statistics show both backlogs") {
-            let told = try await messages(in: "notifier.settled", system)
-            return try await messages(in: "pricing.accepted", system) == waiting && told > 0
+            let notifications = try await messages(in: "notifier.settled", system)
+            return try await messages(in: "pricing.accepted", system) == waiting && notifications > 0
         }
         return waiting
     }

@@ -18,17 +18,19 @@ struct AutovacuumTests {
 
     @Test("waits long enough for PostgreSQL to cancel the vacuum")
     func migration() async throws {
-        try await PrivateServers.with("autovacuum", only: "postgres") { own in
-            try await own.servers.administer("ALTER SYSTEM SET autovacuum_naptime = 1")
-            try await own.servers.administer("SELECT pg_reload_conf()")
-            try await TestSystem.with(["pricing"], servers: own.servers) { system in
+        try await PrivateServers.with("autovacuum", only: "postgres") { privateServers in
+            try await privateServers.servers.administer("ALTER SYSTEM SET autovacuum_naptime = 1")
+            try await privateServers.servers.administer("SELECT pg_reload_conf()")
+            try await TestSystem.with(["pricing"], servers: privateServers.servers) { system in
                 try await createEarlierSchema(system)
                 try await eventually("autovacuum works on bookings") {
                     try await system.stored(
                         "SELECT count(*) FROM pg_stat_progress_vacuum WHERE relid = 'bookings'::regclass") == 1
                 }
                 func logged(_ text: String) throws -> Int {
-                    try String(contentsOfFile: own.folder + "/run/postgres.log", encoding: .utf8).ranges(of: text).count
+                    try String(contentsOfFile: privateServers.folder + "/run/postgres.log", encoding: .utf8).ranges(
+                        of: text
+                    ).count
                 }
                 try system.start("booking-intake")
                 try await eventually("the vacuum is cancelled, or five attempts have failed") {
@@ -49,7 +51,7 @@ struct AutovacuumTests {
             INSERT INTO schema_versions SELECT generate_series(1, \(Self.version))
             """
         let scripts = files.map { "--file=\(folder)/\($0)" } + ["-c", versions, "-c", Self.slowVacuum]
-        let done = try await run("psql", ["-X", "-v", "ON_ERROR_STOP=1", "-d", system.databaseURL] + scripts)
-        try #require(done.status == 0, "\(done.errors)")
+        let result = try await run("psql", ["-X", "-v", "ON_ERROR_STOP=1", "-d", system.databaseURL] + scripts)
+        try #require(result.status == 0, "\(result.errors)")
     }
 }

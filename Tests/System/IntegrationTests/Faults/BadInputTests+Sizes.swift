@@ -32,23 +32,23 @@ extension BadInputTests {
     }
 
     @Test("headers that fill a frame, look like our own or mislead the broker do no harm")
-    func strangeHeaders() async throws {
+    func unusualHeaders() async throws {
         try await TestSystem.with(["pricing", "stats", "dead-letter"]) { system in
             var raw = try RawChannel(system.amqpURL)
             func text(_ length: Int) -> AMQPValue { .text(String(repeating: "x", count: length)) }
             // On redelivery the broker adds a header, so the frame exceeds the negotiated size.
             try raw.publish(SampleRequest().body, key: "booking.request", headers: ["h": text(130_990)])
-            var thief = try RawChannel(system.amqpURL)
-            try thief.consume("booking-intake.requests")
-            try thief.holdNext()
-            thief.close()
+            var otherConsumer = try RawChannel(system.amqpURL)
+            try otherConsumer.consume("booking-intake.requests")
+            try otherConsumer.holdNext()
+            otherConsumer.close()
             let intake = try system.start("booking-intake")
             try await eventually("the booking is counted") { try await system.report().bookingsConfirmed == 1 }
 
-            let nonsense = Array("nonsense".utf8)
-            try raw.publish(nonsense, key: "booking.request", headers: ["caramelo-x": text(130_700)])
+            let unreadableBody = Array("nonsense".utf8)
+            try raw.publish(unreadableBody, key: "booking.request", headers: ["caramelo-x": text(130_700)])
             try raw.publish(
-                nonsense, key: "booking.request",
+                unreadableBody, key: "booking.request",
                 headers: ["caramelo-headers": .text(#"{"caramelo-queue": "booking-intake.changes"}"#)])
             try await eventually("the dead letters arrive") { try await system.deadLetters().count == 2 }
             #expect(try await system.deadLetters().allSatisfy { $0["queue"] as? String == "booking-intake.requests" })

@@ -98,9 +98,10 @@ struct BrokerLimitTests {
 
     @Test("replies stay within channel_max")
     func channels() async throws {
-        try await PrivateServers.with("channels") { own in
-            try await TestEnvironment.evaluate("application:set_env(rabbit, channel_max, 4).", in: own.folder)
-            try await TestSystem.with(["booking-intake"], servers: own.servers) { system in
+        try await PrivateServers.with("channels") { privateServers in
+            try await TestEnvironment.evaluate(
+                "application:set_env(rabbit, channel_max, 4).", in: privateServers.folder)
+            try await TestSystem.with(["booking-intake"], servers: privateServers.servers) { system in
                 var raw = try RawChannel(system.amqpURL)
                 let queues = try (1...100).map { _ in try raw.listenOnOwnQueue() }
                 for queue in queues { try raw.publish(query, key: "query.destination", replyTo: queue) }

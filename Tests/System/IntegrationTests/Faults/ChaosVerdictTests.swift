@@ -39,11 +39,11 @@ struct ChaosVerdictTests {
         }
         let url = system.amqpURL(of: "chaos")
         let options = ["--amqp-url", url, "--yes", "--json", "--seconds", "6", "--rate", "100", "--seed", "1"]
-        let done = try await run(
+        let result = try await run(
             TestEnvironment.binaries + "/caramelo-chaos", options + (isValid ? [] : ["--patience", "4"]))
-        try #require(done.status == (isValid ? 0 : 1), "\(done.output)\(done.errors)")
-        #expect(done.output.contains("Not checked: mail delivery"))
-        let lastLine = try #require(done.output.split(separator: "\n").last)
+        try #require(result.status == (isValid ? 0 : 1), "\(result.output)\(result.errors)")
+        #expect(result.output.contains("Not checked: mail delivery"))
+        let lastLine = try #require(result.output.split(separator: "\n").last)
         return try JSONDecoder().decode(Verdict.self, from: Data(lastLine.utf8))
     }
 

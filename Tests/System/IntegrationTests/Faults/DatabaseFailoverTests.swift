@@ -10,10 +10,10 @@ import Testing
 struct DatabaseFailoverTests {
     @Test("bookings continue with a PostgreSQL standby after the primary is lost")
     func postgres() async throws {
-        try await PrivateServers.with("failover", only: "postgres") { own in
-            try await TestSystem.with([], servers: own.servers) { system in
-                let standby = try await ExtraServer.standby(of: own.servers.postgresPort)
-                let hosts = "127.0.0.1:\(standby.port),127.0.0.1:\(own.servers.postgresPort)"
+        try await PrivateServers.with("failover", only: "postgres") { privateServers in
+            try await TestSystem.with([], servers: privateServers.servers) { system in
+                let standby = try await ExtraServer.standby(of: privateServers.servers.postgresPort)
+                let hosts = "127.0.0.1:\(standby.port),127.0.0.1:\(privateServers.servers.postgresPort)"
                 let url = "postgres://postgres@\(hosts)/\(system.name)"
                 try system.start("booking-intake", environment: ["DATABASE_URL": url])
                 try system.start("pricing")
@@ -27,7 +27,7 @@ struct DatabaseFailoverTests {
                     try await database.query(confirmed)[0].int(0) == 1
                 }
 
-                try await own.act("kill", "postgres")
+                try await privateServers.act("kill", "postgres")
                 _ = try await database.query("SELECT pg_promote()")
                 for _ in 1...3 { #expect(try await system.book().status == .confirmed) }
                 #expect(try await database.query(confirmed)[0].int(0) == 4)

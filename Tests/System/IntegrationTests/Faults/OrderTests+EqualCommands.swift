@@ -22,7 +22,7 @@ extension OrderTests {
 
             system.replicas(of: "booking-intake")[0].signal(SIGSTOP)
             for id in ids { try shop.command("change", id, ["flight_id": "B"]) }
-            let last = try shop.command("comment", ids[0], ["text": "Behind the changes"], .asking)
+            let last = try shop.command("comment", ids[0], ["text": "Behind the changes"], .withReply)
             // More than the prefetch: once a message is ready, the changes have been delivered.
             for _ in 1...256 { try shop.command("comment", ids[0], ["text": "More"]) }
             try await shop.wait("they are delivered") { try shop.look(at: QueueName.aftersales)?.messages ?? 0 > 0 }

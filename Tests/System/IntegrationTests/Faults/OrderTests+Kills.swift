@@ -6,37 +6,37 @@ import Testing
 extension OrderTests {
     private static let change = "booking.change.\(Shop.name)"
     /// The crash points of storing a change, and of executing it.
-    private static let gaps =
+    private static let crashPoints =
         ["received", "stored", "confirmed", "acked"].map { "\($0):\(QueueName.aftersales):\(change)" }
         + ["received", "stored", "published", "confirmed"].map { "\($0):inbox:\(change)" }
 
     @Test(
         "each command of a chain takes effect once and in order, after a kill at any gap",
-        arguments: Shop.Manner.allCases)
-    func kills(_ manner: Shop.Manner) async throws {
-        try await withChains(manner, killedAt: Self.gaps.map { [$0] })
+        arguments: Shop.CommandStyle.allCases)
+    func kills(_ style: Shop.CommandStyle) async throws {
+        try await withChains(style, killedAt: Self.crashPoints.map { [$0] })
     }
 
-    @Test("the same holds after four kills in a row", arguments: Shop.Manner.allCases)
-    func repeatedKills(_ manner: Shop.Manner) async throws {
-        let gaps = [Self.gaps[0], Self.gaps[1], Self.gaps[4]]
-        try await withChains(manner, killedAt: gaps.map { Array(repeating: $0, count: 4) })
+    @Test("the same holds after four kills in a row", arguments: Shop.CommandStyle.allCases)
+    func repeatedKills(_ style: Shop.CommandStyle) async throws {
+        let crashPoints = [Self.crashPoints[0], Self.crashPoints[1], Self.crashPoints[4]]
+        try await withChains(style, killedAt: crashPoints.map { Array(repeating: $0, count: 4) })
     }
 
     @Test("a command that kills its executor becomes a dead letter, and those around it take effect in order")
     func poison() async throws {
-        try await Killer.with { system, killer in
+        try await CrashInjector.with { system, injector in
             let shop = try Shop(system)
-            let gap = "received:inbox:booking.comment.\(Shop.name)"
+            let crashPoint = "received:inbox:booking.comment.\(Shop.name)"
             try shop.request("b")
             try await shop.wait("it is confirmed") { try await system.bookings("status = 'confirmed'") == 1 }
-            try killer.arm(gap)
+            try injector.arm(crashPoint)
             try shop.rename("b", to: ["A", "B"])
             try shop.command("comment", "b", ["text": "Poison"])
             try shop.rename("b", to: ["A", "C"])
             try await shop.wait("a dead letter") {
-                if !killer.victim.isRunning {
-                    try killer.arm(gap)
+                if !injector.victim.isRunning {
+                    try injector.arm(crashPoint)
                     try system.start("booking-intake")
                 }
                 return try await !system.deadLetters().isEmpty
@@ -51,9 +51,9 @@ extension OrderTests {
     }
 
     /// Sends a chain of commands for each list of gaps, and kills booking-intake at these, one after the other.
-    private func withChains(_ manner: Shop.Manner, killedAt rounds: [[String]]) async throws {
-        try await Killer.with { system, killer in
-            let shop = try Shop(system, manner)
+    private func withChains(_ style: Shop.CommandStyle, killedAt rounds: [[String]]) async throws {
+        try await CrashInjector.with { system, injector in
+            let shop = try Shop(system, style)
             let ids = rounds.indices.map { "b\($0)" }
             try await shop.expectDone(ids.map { try shop.schedule("full-\($0)", seats: 1) })
             for id in ids {
@@ -64,27 +64,27 @@ extension OrderTests {
             try await shop.wait("all are confirmed") {
                 try await system.bookings("status = 'confirmed'") == 3 * ids.count
             }
-            for (id, gaps) in zip(ids, rounds) {
+            for (id, crashPoints) in zip(ids, rounds) {
                 // So that the whole chain is delivered before the kill.
-                killer.victim.signal(SIGSTOP)
+                injector.victim.signal(SIGSTOP)
                 try sendChain(about: id, shop)
-                for gap in gaps {
-                    try killer.arm(gap)
-                    if !killer.victim.isRunning { try system.start("booking-intake") }
-                    killer.victim.signal(SIGCONT)
-                    try await shop.wait("it is killed at \(gap)") { !killer.victim.isRunning }
+                for crashPoint in crashPoints {
+                    try injector.arm(crashPoint)
+                    if !injector.victim.isRunning { try system.start("booking-intake") }
+                    injector.victim.signal(SIGCONT)
+                    try await shop.wait("it is killed at \(crashPoint)") { !injector.victim.isRunning }
                 }
                 try await addSeat(ifRefused: id, system)
                 try system.start("booking-intake")
                 // Whatever is delivered again comes before this command.
-                try await shop.expectDone([shop.command("change", id, ["passenger_name": "End"], .asking)])
+                try await shop.expectDone([shop.command("change", id, ["passenger_name": "End"], .withReply)])
                 try await shop.expectNames(of: id, ["A", "B", "A", "B", "C", "End"])
                 try await shop.wait("nothing stays stored") { try await system.storedCommands() == 0 }
-                #expect(try await system.bookings("request_id = '\(id)' AND flight_id IS NULL") == 1, "\(gaps)")
+                #expect(try await system.bookings("request_id = '\(id)' AND flight_id IS NULL") == 1, "\(crashPoints)")
             }
             #expect(try await system.bookings("status = 'cancelled'") == ids.count)
             #expect(try await system.stored("SELECT sum(seats_taken) FROM flights") == ids.count)
-            try await expectLetters(about: ids, manner, shop, system)
+            try await expectLetters(about: ids, style, shop, system)
         }
     }
 
@@ -111,10 +111,10 @@ extension OrderTests {
 
     /// Expects the dead letters of the chains, also those that were due when the process died, and no others.
     private func expectLetters(
-        about ids: [String], _ manner: Shop.Manner, _ shop: Shop, _ system: TestSystem
+        about ids: [String], _ style: Shop.CommandStyle, _ shop: Shop, _ system: TestSystem
     ) async throws {
         var expected = Set(ids.map { "not_json_object: no JSON about \($0)" })
-        if manner == .bare {
+        if style == .bare {
             expected.formUnion(ids.map { #"flight_full: {"request_id": "\#($0)", "flight_id": "full-\#($0)"}"# })
         }
         var found: Set<String> = []
@@ -127,17 +127,17 @@ extension OrderTests {
 }
 
 /// Kills booking-intake at its crash points.
-private struct Killer {
+private struct CrashInjector {
     let folder: String
     let system: TestSystem
 
-    static func with(test: String = #function, _ body: (TestSystem, Killer) async throws -> Void) async throws {
+    static func with(test: String = #function, _ body: (TestSystem, CrashInjector) async throws -> Void) async throws {
         let folder = TestEnvironment.folder + "/moments-" + UUID().uuidString
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         try await TestSystem.with(
             ["booking-intake", "pricing", "dead-letter"], environment: ["CARAMELO_CRASH_POINTS": folder], isLong: true,
             test: test
-        ) { try await body($0, Killer(folder: folder, system: $0)) }
+        ) { try await body($0, CrashInjector(folder: folder, system: $0)) }
     }
 
     /// The latest replica.
@@ -147,5 +147,5 @@ private struct Killer {
     }
 
     /// The next process that reaches this gap dies.
-    func arm(_ gap: String) throws { try Data().write(to: URL(filePath: folder + "/" + gap)) }
+    func arm(_ crashPoint: String) throws { try Data().write(to: URL(filePath: folder + "/" + crashPoint)) }
 }

@@ -12,7 +12,7 @@ struct RedeliveryTests {
     @Test(
         "loses no message although its consumer ends 28 times",
         arguments: ["notifier.settled", "dead-letters", "dead-letter.replays"])
-    func ends(_ queue: String) async throws {
+    func repeatedConsumerExits(_ queue: String) async throws {
         try await TestSystem.with([], hasBrokerUsers: false, isLong: true) { system in
             let environment = ["HOLD_QUEUE": queue]
             let first = try system.start("poison-consumer", environment: environment)
@@ -37,9 +37,9 @@ struct RedeliveryTests {
             // Delayed messages return to their queue, and the quarantine's process ends with its parent.
             var found: Set<String> = []
             try await eventually("all messages are found") {
-                for place in [queue, queue == "notifier.settled" ? queue + ".quarantine" : queue] {
+                for source in [queue, queue == "notifier.settled" ? queue + ".quarantine" : queue] {
                     var raw = try RawChannel(system.amqpURL)
-                    try raw.consume(place)
+                    try raw.consume(source)
                     found.formUnion(try raw.take(Self.count, within: 1).compactMap(\.message.messageID))
                     raw.close()
                 }

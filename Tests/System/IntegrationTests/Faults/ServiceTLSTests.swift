@@ -8,10 +8,10 @@ import Testing
 @Suite("TLS connections of services", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ServiceTLSTests {
     /// Servers with TLS, and a system that uses them.
-    private struct Place {
+    private struct Fixture {
         let folder: String
         let authority: Authority
-        let machines: PrivateServers
+        let privateServers: PrivateServers
         let redis: ExtraServer
         let system: TestSystem
 
@@ -23,7 +23,7 @@ struct ServiceTLSTests {
         func settings(
             host: String = "localhost", authority: String = "authority", certificate: String? = "client"
         ) -> [String: String] {
-            let servers = machines.servers
+            let servers = privateServers.servers
             var all = [
                 "AMQP_URL": "amqps://guest:guest@\(host):\(servers.amqpsPort)/\(system.name)",
                 // libpq verifies the host name too, because an authority is set.
@@ -39,34 +39,36 @@ struct ServiceTLSTests {
         }
     }
 
-    private static func with(_ name: String, _ body: (Place) async throws -> Void) async throws {
+    private static func with(_ name: String, _ body: (Fixture) async throws -> Void) async throws {
         try await Gate.pass(name, isLong: true) { try await withServers(name, body) }
     }
 
-    private static func withServers(_ name: String, _ body: (Place) async throws -> Void) async throws {
+    private static func withServers(_ name: String, _ body: (Fixture) async throws -> Void) async throws {
         let folder = TestEnvironment.folder + "/\(name)-files"
         let authority = try await Authority(in: folder + "/authority")
         _ = try await Authority(in: folder + "/stranger")
         try await authority.certify("client", in: folder)
-        let machines = try await PrivateServers(name, authority: authority)
+        let privateServers = try await PrivateServers(name, authority: authority)
         try await attempt {
-            let redis = try await ExtraServer.redis(tls: machines.folder + "/tls")
-            try await TestSystem.with([], servers: machines.servers) { system in
+            let redis = try await ExtraServer.redis(tls: privateServers.folder + "/tls")
+            try await TestSystem.with([], servers: privateServers.servers) { system in
                 try await body(
-                    Place(folder: folder, authority: authority, machines: machines, redis: redis, system: system))
+                    Fixture(
+                        folder: folder, authority: authority, privateServers: privateServers, redis: redis,
+                        system: system))
             }
         } finally: {
-            await machines.stop()
+            await privateServers.stop()
             try? FileManager.default.removeItem(atPath: folder)
         }
     }
 
     @Test("work, and are restored after a failure")
     func working() async throws {
-        try await Self.with("tls") { place in
-            let system = place.system
+        try await Self.with("tls") { fixture in
+            let system = fixture.system
             for service in ["booking-intake", "pricing", "stats"] {
-                try system.start(service, environment: place.settings())
+                try system.start(service, environment: fixture.settings())
             }
             try await system.ready()
             #expect(try await system.book().status == .confirmed)
@@ -80,27 +82,27 @@ struct ServiceTLSTests {
             let pricing = try #require(system.replicas(of: "pricing").first)
             // Kills the connections without closing them.
             try await TestEnvironment.evaluate(
-                "[exit(Reader, kill) || Reader <- rabbit_networking:connections()].", in: place.machines.folder)
+                "[exit(Reader, kill) || Reader <- rabbit_networking:connections()].", in: fixture.privateServers.folder)
             try await eventually("the connection is lost") { pricing.logged.contains("no connection") }
             #expect(try await system.book().status == .confirmed)
-            try await place.machines.act("kill", "postgres")
-            try await place.machines.act("start", "postgres")
+            try await fixture.privateServers.act("kill", "postgres")
+            try await fixture.privateServers.act("start", "postgres")
             #expect(try await system.book().status == .confirmed)
             try await system.ready()
 
             let cli = try await run(
-                TestEnvironment.binaries + "/bookings", ["destination", "list"], environment: place.settings())
+                TestEnvironment.binaries + "/bookings", ["destination", "list"], environment: fixture.settings())
             #expect(cli.status == 0, "\(cli.errors)")
-            let management = "https://guest:guest@localhost:\(place.machines.servers.adminTLSPort)"
+            let management = "https://guest:guest@localhost:\(fixture.privateServers.servers.adminTLSPort)"
             func doctor(_ settings: [String: String]) async throws -> (status: Int32, errors: String) {
-                let done = try await run(
+                let result = try await run(
                     TestEnvironment.binaries + "/dead-letter", ["doctor", "--url", management, "--json"],
                     environment: settings.merging(["FAST_RETRY": "1"]) { $1 })
-                return (done.status, done.errors)
+                return (result.status, result.errors)
             }
             // The doctor reports the services that don't run.
-            #expect(try await doctor(place.settings()).status == 1)
-            let refused = try await doctor(place.settings(authority: "stranger"))
+            #expect(try await doctor(fixture.settings()).status == 1)
+            let refused = try await doctor(fixture.settings(authority: "stranger"))
             #expect(refused.status == 4)
             #expect(refused.errors.contains("localhost") && refused.errors.contains("TLS_CA_FILE"))
         }
@@ -108,12 +110,12 @@ struct ServiceTLSTests {
 
     @Test("refuse an untrusted certificate with a message that names the setting and the server")
     func refused() async throws {
-        try await Self.with("tls-refused") { place in
-            let system = place.system
-            let amqp = place.machines.servers.amqpsPort
-            let sql = place.machines.servers.postgresPort
-            let redis = "localhost:\(place.redis.port)"
-            func refuses(_ settings: [String: String], _ service: String, _ parts: String...) async throws {
+        try await Self.with("tls-refused") { fixture in
+            let system = fixture.system
+            let amqp = fixture.privateServers.servers.amqpsPort
+            let sql = fixture.privateServers.servers.postgresPort
+            let redis = "localhost:\(fixture.redis.port)"
+            func expectRefusal(_ settings: [String: String], _ service: String, _ parts: String...) async throws {
                 let process = try system.start(service, environment: settings)
                 try await eventually("\(parts) in the log: \(process.logged.suffix(600))") {
                     process.logged.split(separator: "\n").contains { line in parts.allSatisfy { line.contains($0) } }
@@ -124,33 +126,36 @@ struct ServiceTLSTests {
                 process.signal(SIGTERM)
                 #expect(await process.end() == 0)
             }
-            let stranger = place.settings(authority: "stranger")
-            try await refuses(stranger, "pricing", "localhost:\(amqp)", "not signed by a CA in TLS_CA_FILE")
-            try await refuses(stranger, "booking-intake", "localhost", sql, "not signed by a CA in TLS_CA_FILE")
-            try await refuses(stranger, "stats", redis, "not signed by a CA in TLS_CA_FILE")
-            let elsewhere = place.settings(host: "127.0.0.1")
-            try await refuses(elsewhere, "pricing", "127.0.0.1:\(amqp)", "does not match the host in AMQP_URL")
-            try await refuses(elsewhere, "booking-intake", "127.0.0.1", "does not match host name", "DATABASE_URL")
-            try await refuses(
-                elsewhere, "stats", "127.0.0.1:\(place.redis.port)", "does not match the host in REDIS_URL")
-            let clear = ["DATABASE_URL": TestEnvironment.shared.databaseURL("postgres")]
-            try await refuses(
-                place.settings().merging(clear) { $1 }, "booking-intake", "does not support SSL", "sslmode=disable")
-            let unknown = place.settings(certificate: nil)
-            try await refuses(unknown, "pricing", "localhost:\(amqp)", "require a client certificate")
-            try await refuses(unknown, "booking-intake", "localhost", sql, "TLS_CERT_FILE")
-            try await refuses(unknown, "stats", redis, "require a client certificate")
+            let untrusted = fixture.settings(authority: "stranger")
+            try await expectRefusal(untrusted, "pricing", "localhost:\(amqp)", "not signed by a CA in TLS_CA_FILE")
+            try await expectRefusal(untrusted, "booking-intake", "localhost", sql, "not signed by a CA in TLS_CA_FILE")
+            try await expectRefusal(untrusted, "stats", redis, "not signed by a CA in TLS_CA_FILE")
+            let wrongHost = fixture.settings(host: "127.0.0.1")
+            try await expectRefusal(wrongHost, "pricing", "127.0.0.1:\(amqp)", "does not match the host in AMQP_URL")
+            try await expectRefusal(
+                wrongHost, "booking-intake", "127.0.0.1", "does not match host name", "DATABASE_URL")
+            try await expectRefusal(
+                wrongHost, "stats", "127.0.0.1:\(fixture.redis.port)", "does not match the host in REDIS_URL")
+            let plaintext = ["DATABASE_URL": TestEnvironment.shared.databaseURL("postgres")]
+            try await expectRefusal(
+                fixture.settings().merging(plaintext) { $1 }, "booking-intake", "does not support SSL",
+                "sslmode=disable")
+            let withoutCertificate = fixture.settings(certificate: nil)
+            try await expectRefusal(withoutCertificate, "pricing", "localhost:\(amqp)", "require a client certificate")
+            try await expectRefusal(withoutCertificate, "booking-intake", "localhost", sql, "TLS_CERT_FILE")
+            try await expectRefusal(withoutCertificate, "stats", redis, "require a client certificate")
 
-            try await place.authority.certify("server", in: place.machines.folder + "/tls", isExpired: true)
+            try await fixture.authority.certify("server", in: fixture.privateServers.folder + "/tls", isExpired: true)
             for server in ["rabbitmq", "postgres"] {
-                try await place.machines.act("stop", server)
-                try await place.machines.act("start", server)
+                try await fixture.privateServers.act("stop", server)
+                try await fixture.privateServers.act("start", server)
             }
-            try await refuses(place.settings(), "pricing", "localhost:\(amqp)", "has expired", "TLS_CA_FILE")
-            try await refuses(place.settings(), "booking-intake", "localhost", sql, "has expired", "TLS_CA_FILE")
-            let expired = try await ExtraServer.redis(tls: place.machines.folder + "/tls")
-            let settings = place.settings().merging(["REDIS_URL": "rediss://localhost:\(expired.port)"]) { $1 }
-            try await refuses(settings, "stats", "localhost:\(expired.port)", "has expired", "TLS_CA_FILE")
+            try await expectRefusal(fixture.settings(), "pricing", "localhost:\(amqp)", "has expired", "TLS_CA_FILE")
+            try await expectRefusal(
+                fixture.settings(), "booking-intake", "localhost", sql, "has expired", "TLS_CA_FILE")
+            let expired = try await ExtraServer.redis(tls: fixture.privateServers.folder + "/tls")
+            let settings = fixture.settings().merging(["REDIS_URL": "rediss://localhost:\(expired.port)"]) { $1 }
+            try await expectRefusal(settings, "stats", "localhost:\(expired.port)", "has expired", "TLS_CA_FILE")
         }
     }
 }

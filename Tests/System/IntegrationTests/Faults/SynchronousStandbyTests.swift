@@ -6,12 +6,12 @@ import Testing
 struct SynchronousStandbyTests {
     @Test("a commit that the standby lacks is neither acknowledged nor visible, whatever times out")
     func commitWaits() async throws {
-        try await PrivateServers.with("standby-away", only: "postgres") { own in
-            let url = own.servers.databaseURL("bookings")
+        try await PrivateServers.with("standby-away", only: "postgres") { privateServers in
+            let url = privateServers.servers.databaseURL("bookings")
             let reader = PostgresConnection(url: url, applicationName: "tests", connectSeconds: 60)
             try await reader.execute(script: "CREATE TABLE kept (n int)")
-            try await own.startStandby()
-            try await own.act("stop", "standby")
+            try await privateServers.startStandby()
+            try await privateServers.act("stop", "standby")
 
             let waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
             let writer = PostgresConnection(
@@ -29,7 +29,7 @@ struct SynchronousStandbyTests {
             }
             #expect(try await reader.query("SELECT count(*) FROM kept")[0].int(0) == 0)
 
-            try await own.startStandby()
+            try await privateServers.startStandby()
             try await eventually("the commits end") {
                 try await reader.query("SELECT count(*) FROM kept")[0].int(0) >= 2
             }
@@ -48,15 +48,15 @@ struct SynchronousStandbyTests {
 
     @Test("a connection finds the promoted standby behind a silent first host, and no commit is missing")
     func silentPrimary() async throws {
-        try await PrivateServers.with("standby-promoted", only: "postgres") { own in
-            let port = try await own.startStandby()
-            let url = "postgres://postgres@127.0.0.1:\(own.servers.postgresPort),127.0.0.1:\(port)/bookings"
+        try await PrivateServers.with("standby-promoted", only: "postgres") { privateServers in
+            let port = try await privateServers.startStandby()
+            let url = "postgres://postgres@127.0.0.1:\(privateServers.servers.postgresPort),127.0.0.1:\(port)/bookings"
             let database = PostgresConnection(url: url, applicationName: "tests", connectSeconds: 2)
             try await eventually("it connects") { (try? await database.query("SELECT 1")) != nil }
             try await database.execute(script: "CREATE TABLE kept AS SELECT 7 AS n")
             await database.close()
 
-            try await own.act("pause", "postgres")
+            try await privateServers.act("pause", "postgres")
             let error = await #expect(throws: PostgresError.self) { try await database.query("SELECT 1") }
             #expect(error?.isUnavailable == true)
 

@@ -7,15 +7,15 @@ import Testing
 /// Replays that are interrupted in various ways.
 extension DeadLetterTests {
     /// Letters that take effect when they are replayed.
-    private func giveUp(_ count: Int, _ system: TestSystem) async throws {
+    private func addLetters(_ count: Int, _ system: TestSystem) async throws {
         let requests = (0..<count).map { _ in SampleRequest() }
         try await system.client.publish(
-            requests.map { givenUp($0.body, id: "\($0.id).m", reason: "was_away") }, timeout: .hang)
+            requests.map { makeLetter($0.body, id: "\($0.id).m", reason: "was_away") }, timeout: .hang)
         try await eventually("\(count) letters") { try await self.count(system) == count }
     }
 
     /// The latest replay as `--list` shows it.
-    private func latest(_ system: TestSystem) async throws -> (id: String, line: String) {
+    private func latestReplay(_ system: TestSystem) async throws -> (id: String, line: String) {
         let lines = try await command(system, "replay", "--list").split(separator: "\n")
         let line = lines.count > 1 ? String(lines[1]) : ""
         return (line.split(separator: " ").first.map(String.init) ?? "", line)
@@ -28,29 +28,29 @@ extension DeadLetterTests {
     }
 
     private func shell(_ system: TestSystem, _ script: String) async throws -> (status: Int32, output: String) {
-        let done = try await run(
+        let result = try await run(
             "/bin/sh", ["-c", script],
             environment: system.environment.merging(["DEAD_LETTER": TestEnvironment.binaries + "/dead-letter"]) { $1 })
-        return (done.status, done.output + done.errors)
+        return (result.status, result.output + result.errors)
     }
 
     @Test("a canary goes on when the broker was killed, and dead-letter with it")
     func brokerKilled() async throws {
-        try await PrivateServers.with("letters", only: "rabbitmq") { own in
-            try await TestSystem.with([], servers: own.servers) { system in
+        try await PrivateServers.with("letters", only: "rabbitmq") { privateServers in
+            try await TestSystem.with([], servers: privateServers.servers) { system in
                 for service in ["booking-intake", "dead-letter", "dead-letter"] { try system.start(service) }
                 try await system.ready()
-                try await giveUp(500, system)
+                try await addLetters(500, system)
                 _ = try await command(system, "replay", "--reason", "was_away", "--rate", "100", "--no-wait")
                 for isServiceKilled in [false, true] {
                     try await Task.sleep(for: .seconds(2))
-                    try await own.act("kill", "rabbitmq")
+                    try await privateServers.act("kill", "rabbitmq")
                     if isServiceKilled { try system.crash("dead-letter") }
-                    try await own.act("start", "rabbitmq")
+                    try await privateServers.act("start", "rabbitmq")
                     try await system.ready()
                 }
                 try await eventually("the replay ends") {
-                    try await latest(system).line.contains("finished")
+                    try await latestReplay(system).line.contains("finished")
                 }
                 try await expectBooked(500, system)
             }
@@ -60,20 +60,20 @@ extension DeadLetterTests {
     @Test("Ctrl-C stops a replay, which can be resumed; without its command line it goes on")
     func interrupted() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
-            try await giveUp(100, system)
+            try await addLetters(100, system)
             /// Ends the command with a signal when something has taken effect.
-            func replay(until signal: String, _ known: Int) async throws -> (status: Int32, output: String) {
+            func replay(until signal: String, _ alreadyReplayed: Int) async throws -> (status: Int32, output: String) {
                 try await shell(
                     system,
                     """
                     "$DEAD_LETTER" replay --reason was_away --rate 10 & command=$!
-                    until [ $("$DEAD_LETTER" list --status replayed --json | wc -l) -gt \(known) ]; do sleep 0.2; done
+                    until [ $("$DEAD_LETTER" list --status replayed --json | wc -l) -gt \(alreadyReplayed) ]; do sleep 0.2; done
                     kill -\(signal) $command; wait $command
                     """)
             }
             let stopped = try await replay(until: "INT", 0)
             #expect(stopped.status == 130, "\(stopped.output)")
-            let first = try await latest(system)
+            let first = try await latestReplay(system)
             #expect(stopped.output.contains("replay --resume \(first.id)"))
             #expect(first.line.contains("stopped"))
             let sent = try await count(system, "was_away", "replayed")
@@ -81,9 +81,9 @@ extension DeadLetterTests {
             let resumed = try await command(system, "replay", "--resume", first.id)
             #expect(resumed.contains("100 sent, 100 took effect, 0 failed again"))
 
-            try await giveUp(40, system)
+            try await addLetters(40, system)
             #expect(try await replay(until: "KILL", 100).status == 137)
-            try await eventually("the replay ends") { try await latest(system).line.contains("finished") }
+            try await eventually("the replay ends") { try await latestReplay(system).line.contains("finished") }
             try await expectBooked(140, system)
         }
     }
@@ -91,9 +91,9 @@ extension DeadLetterTests {
     @Test("a replay goes on by itself when the services' connections break")
     func connectionsClosed() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"], isLong: true) { system in
-            try await giveUp(400, system)
+            try await addLetters(400, system)
             _ = try await command(system, "replay", "--reason", "was_away", "--rate", "10", "--no-wait")
-            #expect(try await latest(system).line.contains("running"))
+            #expect(try await latestReplay(system).line.contains("running"))
             var closed: Set<String> = []
             for _ in 0..<3 {
                 try await Task.sleep(for: .seconds(2))
@@ -112,8 +112,8 @@ extension DeadLetterTests {
                 }
             }
             #expect(closed.count >= 4, "\(closed)")
-            try await eventually("the replay ends") { try await latest(system).line.contains("finished") }
-            #expect(try await latest(system).line.contains("400"))
+            try await eventually("the replay ends") { try await latestReplay(system).line.contains("finished") }
+            #expect(try await latestReplay(system).line.contains("400"))
             try await expectBooked(400, system)
         }
     }
@@ -121,7 +121,7 @@ extension DeadLetterTests {
     @Test("letters whose queue was deleted are open again, which says why")
     func queueDeleted() async throws {
         try await TestSystem.with(["dead-letter"], isLong: true) { system in
-            try await giveUp(3, system)
+            try await addLetters(3, system)
             _ = try await command(system, "replay", "--reason", "was_away", "--pace", "all", "--no-wait")
             let queue = "queues/\(system.name)/booking-intake.requests"
             try await eventually("they are back in their queue") {
@@ -130,7 +130,7 @@ extension DeadLetterTests {
             try await system.broker("DELETE", queue)
             try await system.declareTopology()
             try await eventually("they are open") { try await count(system, "was_away", "open") == 3 }
-            let replay = try await latest(system)
+            let replay = try await latestReplay(system)
             #expect(replay.line.contains("stopped") && replay.line.contains("had no result"))
             let id = try await letters(system).first?["id"] as? String ?? ""
             #expect(try await command(system, "show", id).contains("timed out after 1 min"))
@@ -149,7 +149,7 @@ extension DeadLetterTests {
             var request = SampleRequest()
             request.id = "not an id"
             try await system.client.publish(
-                givenUp(request.body, reason: "no_request_id"), timeout: .hang)
+                makeLetter(request.body, reason: "no_request_id"), timeout: .hang)
             try await eventually("the letter") { try await count(system) == 1 }
             let id = try await letters(system).first?["id"] as? String ?? ""
             func edit(_ editor: String) async throws -> (status: Int32, output: String) {
@@ -176,16 +176,16 @@ extension DeadLetterTests {
         var exported: [[String: Any]] = []
         try await TestSystem.with(["dead-letter"]) { system in
             try await system.client.publish(
-                (0..<5).map { givenUp([0xff, UInt8($0)], reason: "not_json_object") }
-                    + [givenUp([UInt8](repeating: 0x61, count: 200_000), reason: "too_large")], timeout: .hang)
+                (0..<5).map { makeLetter([0xff, UInt8($0)], reason: "not_json_object") }
+                    + [makeLetter([UInt8](repeating: 0x61, count: 200_000), reason: "too_large")], timeout: .hang)
             try await eventually("6 letters") { try await count(system) == 6 }
             exported = try await letters(system)
             #expect(try await shell(system, "\"$DEAD_LETTER\" export > \(file)").status == 0)
         }
         try await TestSystem.with(["dead-letter"]) { system in
             for _ in 0..<2 {
-                let done = try await shell(system, "\"$DEAD_LETTER\" import < \(file)")
-                #expect(done.output.contains("6 letters imported"))
+                let result = try await shell(system, "\"$DEAD_LETTER\" import < \(file)")
+                #expect(result.output.contains("6 letters imported"))
                 try await eventually("6 letters") { try await count(system) == 6 }
             }
             func byID(_ letters: [[String: Any]]) -> NSDictionary {

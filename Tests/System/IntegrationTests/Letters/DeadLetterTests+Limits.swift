@@ -9,7 +9,7 @@ extension DeadLetterTests {
     @Test("a dry run of an operation that has none is refused, and changes nothing")
     func noDryRun() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
-            try await system.client.publish([givenUp(Array("no JSON".utf8), reason: "x")], timeout: .hang)
+            try await system.client.publish([makeLetter(Array("no JSON".utf8), reason: "x")], timeout: .hang)
             try await eventually("it is kept") { try await count(system) == 1 }
             let fields = #""status": "open", "by": "ana", "why": "a test""#
             for (operation, flag) in [

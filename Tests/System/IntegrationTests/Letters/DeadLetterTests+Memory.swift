@@ -8,11 +8,11 @@ import Testing
 extension DeadLetterTests {
     @Test(
         "letters wait while the memory is full, and are stored when others are resolved; none is lost")
-    func noRoom() async throws {
+    func memoryLimit() async throws {
         // Two MiB are taken from the first letter on; the third has room for some 3,300.
         try await TestSystem.with(["dead-letter"], environment: ["DEAD_LETTER_MEMORY": "3"], isLong: true) { system in
             let letters = (0..<5_000).map {
-                givenUp(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "not_json_object")
+                makeLetter(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "not_json_object")
             }
             try await system.client.publish(letters, timeout: .hang)
             var kept = 0
@@ -35,7 +35,7 @@ extension DeadLetterTests {
                 let state = try await system.broker("GET", "queues/\(system.name)/\(queue)") as? [String: Any]
                 return state?["messages"] as? Int ?? 0
             }
-            let small = (0..<5_000).map { givenUp(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "small") }
+            let small = (0..<5_000).map { makeLetter(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "small") }
             try await system.client.publish(small, timeout: .hang)
             try await eventually("all are kept, or wait") {
                 try await count(system) + waiting(in: "retry.1min") == 5_000
@@ -61,12 +61,12 @@ extension DeadLetterTests {
     }
 
     @Test("copies of an open letter take no room in the store")
-    func copies() async throws {
+    func duplicates() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
-            let letter = givenUp(Array("a repeated body".utf8), id: "same", reason: "not_json_object")
+            let letter = makeLetter(Array("a repeated body".utf8), id: "same", reason: "not_json_object")
             try await system.client.publish([letter], timeout: .hang)
             try await eventually("it is kept") { try await count(system) == 1 }
-            let last = givenUp(Array("the last body".utf8), reason: "not_json_object")
+            let last = makeLetter(Array("the last body".utf8), reason: "not_json_object")
             try await system.client.publish(Array(repeating: letter, count: 1_000) + [last], timeout: .hang)
             try await eventually("all are handled") { try await count(system) == 2 }
             await system.endServices()

@@ -10,12 +10,12 @@ extension DeadLetterTests {
     func failsAgain() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             try await system.client.publish(
-                (0..<10).map { givenUp(Array("no JSON \($0)".utf8), reason: "retries_exhausted") },
+                (0..<10).map { makeLetter(Array("no JSON \($0)".utf8), reason: "retries_exhausted") },
                 timeout: .hang)
             // Unknown, which would be tried again later.
             let cancel = Array(#"{"request_id": "nobody"}"#.utf8)
             try await system.client.publish(
-                givenUp(cancel, reason: "was_tried", key: "booking.cancel"), timeout: .hang)
+                makeLetter(cancel, reason: "was_tried", key: "booking.cancel"), timeout: .hang)
             try await eventually("11 letters") { try await count(system) == 11 }
             let stopped = try await command(system, "replay", "--reason", "retries_exhausted", status: 1)
             #expect(stopped.contains("1 sent, 0 took effect, 1 failed again, 9 not sent"))
@@ -35,21 +35,21 @@ extension DeadLetterTests {
     @Test(
         "a replay survives the deaths of dead-letter and of the services that handle its letters; nothing is booked twice"
     )
-    func deaths() async throws {
+    func replayDuringCrashes() async throws {
         try await TestSystem.with(Self.services) { system in
             try system.start("dead-letter")
             let requests = (0..<1_500).map { _ in SampleRequest() }
             try await system.client.publish(
-                requests.map { givenUp($0.body, id: "\($0.id).m", reason: "retries_exhausted") }, timeout: .hang)
+                requests.map { makeLetter($0.body, id: "\($0.id).m", reason: "retries_exhausted") }, timeout: .hang)
             try await eventually("1,500 letters") { try await count(system) == 1_500 }
-            var question = LetterQuestion()
-            question.selection.reason = "retries_exhausted"
-            question.by = "tests"
-            question.pace = .all
-            question.rate = 300
-            let answer = try await system.client.ask(
-                "dead-letter.replay", question, as: ReplayReport.self, timeout: .hang)
-            guard case .answered(let report) = answer else { throw TestFailure("\(answer)") }
+            var query = LetterQuestion()
+            query.selection.reason = "retries_exhausted"
+            query.by = "tests"
+            query.pace = .all
+            query.rate = 300
+            let reply = try await system.client.ask(
+                "dead-letter.replay", query, as: ReplayReport.self, timeout: .hang)
+            guard case .answered(let report) = reply else { throw TestFailure("\(reply)") }
             #expect(report.letters == 1_500)
             for service in ["dead-letter", "booking-intake", "dead-letter", "pricing", "dead-letter"] {
                 try await Task.sleep(for: .milliseconds(800))
@@ -57,11 +57,11 @@ extension DeadLetterTests {
             }
             var last: ReplayReport?
             try await eventually("the replay is finished: \(String(describing: last))") {
-                var question = LetterQuestion()
-                question.replay = report.replay
-                let answer = try await system.client.ask(
-                    "dead-letter.replays", question, as: ReplayList.self, timeout: .hang)
-                guard case .answered(let list) = answer else { return false }
+                var query = LetterQuestion()
+                query.replay = report.replay
+                let reply = try await system.client.ask(
+                    "dead-letter.replays", query, as: ReplayList.self, timeout: .hang)
+                guard case .answered(let list) = reply else { return false }
                 last = list.replays.first
                 return last?.state == .finished
             }
@@ -75,7 +75,7 @@ extension DeadLetterTests {
     }
 
     @Test("equal messages without an id are letters of their own; export and import keep them whole")
-    func whole() async throws {
+    func identicalMessages() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             var channel = try RawChannel(system.amqpURL)
             var message = AMQPMessage(body: [0xff, 0x00, 0x07] + [UInt8](repeating: 0x80, count: 100_000))

@@ -8,7 +8,7 @@ import Testing
 /// Compaction deletes expired letters with their stream, and must lose none of the others.
 extension DeadLetterTests {
     /// The streams with dead letters.
-    func stores(_ system: TestSystem) async throws -> [String] {
+    func storeStreams(_ system: TestSystem) async throws -> [String] {
         let queues = try await system.broker("GET", "queues/\(system.name)") as? [[String: Any]] ?? []
         return queues.filter { $0["type"] as? String == "stream" }.compactMap { $0["name"] as? String }
             .filter { $0.hasPrefix("dead-letter.store.") }
@@ -27,7 +27,7 @@ extension DeadLetterTests {
             "why": .text("old"), "at": .text("2025-11-21T10:00:00.000Z"),
         ]
         // During a compaction one of the streams may be gone or closed.
-        for store in try await stores(system) { try channel.publish(record, to: "", key: store) }
+        for store in try await storeStreams(system) { try channel.publish(record, to: "", key: store) }
         channel.close()
     }
 
@@ -43,20 +43,20 @@ extension DeadLetterTests {
     }
 
     @Test("letters that were resolved long ago are deleted from the disk, open letters and their changes are kept")
-    func outOfDate() async throws {
+    func expiredLetters() async throws {
         try await TestSystem.with(["dead-letter", "dead-letter"], hasBrokerUsers: true) { system in
             let bodies = (0..<6).map { SampleRequest().body + [UInt8](repeating: 0x20, count: $0 == 0 ? 20_000 : 0) }
             try await system.client.publish(
-                bodies.enumerated().map { givenUp($1, id: "m\($0)", reason: "was_away") }, timeout: .hang)
+                bodies.enumerated().map { makeLetter($1, id: "m\($0)", reason: "was_away") }, timeout: .hang)
             try await wait(for: 6, system)
             let all = try await letters(system).sorted { "\($0["message_id"] ?? "")" < "\($1["message_id"] ?? "")" }
-            let first = try await stores(system)
+            let first = try await storeStreams(system)
             #expect(first.count == 1)
             _ = try await command(system, "edit", id(all[0]), "--set", "request_id=mended", "--as", "Ana")
             _ = try await command(system, "discard", id(all[1]), "--why", "not needed")
             try await discardLongAgo([id(all[4]), id(all[5])], system)
             try await eventually("the log is compacted") {
-                let now = try await stores(system)
+                let now = try await storeStreams(system)
                 return now.count == 1 && now != first
             }
             try await eventually("the others are there") { try await letters(system, "--status", "all").count == 4 }
@@ -74,33 +74,33 @@ extension DeadLetterTests {
 
     @Test(
         "a compaction that is interrupted at any step is completed by another replica without losing a letter")
-    func deadAtEachStep() async throws {
-        let moments = TestEnvironment.folder + "/moments-" + UUID().uuidString
-        try FileManager.default.createDirectory(atPath: moments, withIntermediateDirectories: true)
-        let environment = ["CARAMELO_CRASH_POINTS": moments]
+    func crashAtEachStep() async throws {
+        let crashPointFolder = TestEnvironment.folder + "/moments-" + UUID().uuidString
+        try FileManager.default.createDirectory(atPath: crashPointFolder, withIntermediateDirectories: true)
+        let environment = ["CARAMELO_CRASH_POINTS": crashPointFolder]
         try await TestSystem.with(["dead-letter", "dead-letter"], environment: environment, isLong: true) { system in
             try await system.client.publish(
-                (0..<20).map { givenUp(SampleRequest().body, id: "m\($0)", reason: "was_away") }, timeout: .hang)
+                (0..<20).map { makeLetter(SampleRequest().body, id: "m\($0)", reason: "was_away") }, timeout: .hang)
             try await wait(for: 20, system)
             var open = try await letters(system).map(id)
             for step in ["begun", "sealed", "copied", "complete", "completed"] {
-                let gone = open.removeLast()
-                let moment = "\(moments)/\(step):letters"
-                try Data().write(to: URL(fileURLWithPath: moment))
-                try await discardLongAgo([gone], system)
+                let expired = open.removeLast()
+                let crashPoint = "\(crashPointFolder)/\(step):letters"
+                try Data().write(to: URL(fileURLWithPath: crashPoint))
+                try await discardLongAgo([expired], system)
                 try await eventually("one dies when the step is \(step)") {
-                    !FileManager.default.fileExists(atPath: moment)
+                    !FileManager.default.fileExists(atPath: crashPoint)
                 }
                 try system.start("dead-letter")
                 try await eventually("the log is compacted after \(step)") {
                     if try await letters(system, "--status", "all", "--wait", "\(hangSeconds)").count == open.count {
                         return true
                     }
-                    try await discardLongAgo([gone], system)
+                    try await discardLongAgo([expired], system)
                     return false
                 }
                 try await eventually("one stream is left after \(step)") {
-                    try await stores(system).count == 1
+                    try await storeStreams(system).count == 1
                 }
             }
             #expect(Set(try await letters(system).map(id)) == Set(open))
@@ -109,38 +109,38 @@ extension DeadLetterTests {
 
     @Test(
         "no letter and no change is lost if services and the broker are killed during a compaction")
-    func killedWhileMoving() async throws {
-        try await PrivateServers.with("moving", only: "rabbitmq") { own in
+    func killedDuringCompaction() async throws {
+        try await PrivateServers.with("moving", only: "rabbitmq") { privateServers in
             let services = ["dead-letter", "dead-letter", "dead-letter"]
-            try await TestSystem.with(services, servers: own.servers) { system in
+            try await TestSystem.with(services, servers: privateServers.servers) { system in
                 try await system.client.publish(
-                    (0..<600).map { givenUp(SampleRequest().body, id: "m\($0)", reason: "was_away") },
+                    (0..<600).map { makeLetter(SampleRequest().body, id: "m\($0)", reason: "was_away") },
                     timeout: .hang
                 )
                 try await wait(for: 600, system)
                 var open = try await letters(system).map(id).shuffled()
-                var moves = Set(try await stores(system))
+                var seenStreams = Set(try await storeStreams(system))
                 var edited: [String] = []
                 var discarded: [String] = []
                 for round in 0..<5 {
-                    let gone = Array(open.suffix(10))
-                    let before = try await stores(system)
+                    let expired = Array(open.suffix(10))
+                    let before = try await storeStreams(system)
                     open.removeLast(10)
-                    try await discardLongAgo(gone, system)
+                    try await discardLongAgo(expired, system)
                     // In the middle of a compaction, or right after it.
                     try? await eventually("they move", within: 60) {
-                        let now = try await stores(system)
-                        moves.formUnion(now)
+                        let now = try await storeStreams(system)
+                        seenStreams.formUnion(now)
                         return now != before
                     }
                     try await Task.sleep(for: .milliseconds(.random(in: 0...600)))
-                    if round.isMultiple(of: 3) { try await own.act("kill", "rabbitmq") }
+                    if round.isMultiple(of: 3) { try await privateServers.act("kill", "rabbitmq") }
                     if round > 0 { try system.crash("dead-letter") }
-                    if round.isMultiple(of: 3) { try await own.act("start", "rabbitmq") }
+                    if round.isMultiple(of: 3) { try await privateServers.act("start", "rabbitmq") }
                     try await eventually("they are resolved") {
                         if try await letters(system, "--wait", "\(hangSeconds)").count <= open.count { return true }
                         // What came into a stream that was sealed counts nowhere.
-                        try await discardLongAgo(gone, system)
+                        try await discardLongAgo(expired, system)
                         return false
                     }
                     edited.append(open[round])
@@ -150,8 +150,8 @@ extension DeadLetterTests {
                     _ = try await command(
                         system, "discard", discarded[round], "--why", "not needed", "--wait", "\(hangSeconds)")
                 }
-                try await eventually("one stream is left") { try await stores(system).count == 1 }
-                #expect(moves.count > 3)
+                try await eventually("one stream is left") { try await storeStreams(system).count == 1 }
+                #expect(seenStreams.count > 3)
                 try await wait(for: open.count, system)
                 let kept = try await letters(system)
                 #expect(Set(kept.map(id)) == Set(open))

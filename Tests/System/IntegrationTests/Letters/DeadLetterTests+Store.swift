@@ -52,16 +52,16 @@ extension DeadLetterTests {
             ]
             try channel.publish(message, to: "dead-letters", key: "booking-intake.requests")
             try await system.client.publish(
-                (0..<50).map { givenUp([UInt8($0)], reason: "not_json_object") }, timeout: .hang)
+                (0..<50).map { makeLetter([UInt8($0)], reason: "not_json_object") }, timeout: .hang)
             try await eventually("51 letters") { try await count(system) == 51 }
             try system.crash("dead-letter")
             try await system.ready()
-            var question = LetterQuestion()
-            question.selection.reason = "too_large"
-            let answer = try await system.client.ask(
-                "dead-letter.list", question, as: LetterPage.self, timeout: .hang)
-            guard case .answered(let page) = answer, let letter = page.letters.first else {
-                throw TestFailure("\(answer)")
+            var query = LetterQuestion()
+            query.selection.reason = "too_large"
+            let reply = try await system.client.ask(
+                "dead-letter.list", query, as: LetterPage.self, timeout: .hang)
+            guard case .answered(let page) = reply, let letter = page.letters.first else {
+                throw TestFailure("\(reply)")
             }
             #expect(letter.size == 12 << 20)
             let plan = try await command(system, "replay", "--reason", "too_large", "--dry-run")
@@ -75,8 +75,8 @@ extension DeadLetterTests {
     @Test(
         "a message that the broker no longer accepts delays no other, and is stored in parts")
     func tooLargeForTheBroker() async throws {
-        try await PrivateServers.with("smaller", only: "rabbitmq") { own in
-            try await TestSystem.with([], servers: own.servers) { system in
+        try await PrivateServers.with("smaller", only: "rabbitmq") { privateServers in
+            try await TestSystem.with([], servers: privateServers.servers) { system in
                 // It declares the queues.
                 try system.start("dead-letter")
                 try await system.ready()
@@ -89,7 +89,7 @@ extension DeadLetterTests {
                 // As an upgrade does; the second is for RabbitMQ 4.
                 try await TestEnvironment.evaluate(
                     "application:set_env(rabbit, max_message_size, 2000000), persistent_term:put(max_message_size, 2000000).",
-                    in: own.folder)
+                    in: privateServers.folder)
                 try system.start("booking-intake")
                 try await eventually("four letters") { try await count(system, "too_large") == 4 }
                 try await system.client.publish(
@@ -171,8 +171,8 @@ extension DeadLetterTests {
             try system.start("dead-letter")
             try system.start("dead-letter")
             try await eventually("another stream") {
-                let stores = try await stores(system)
-                return stores.count == 1 && stores != [store]
+                let storeStreams = try await storeStreams(system)
+                return storeStreams.count == 1 && storeStreams != [store]
             }
             try await system.ready()
             #expect(try await letters(system).compactMap { $0["body"] as? String }.sorted() == ["1", "9"])
@@ -186,14 +186,14 @@ extension DeadLetterTests {
 
     @Test("a quiet dead-letter holds no delivery for which the broker would end its channel")
     func quiet() async throws {
-        try await PrivateServers.with("quiet", only: "rabbitmq") { own in
-            try await TestSystem.with([], servers: own.servers) { system in
+        try await PrivateServers.with("quiet", only: "rabbitmq") { privateServers in
+            try await TestSystem.with([], servers: privateServers.servers) { system in
                 try await TestEnvironment.evaluate(
                     "application:set_env(rabbit, consumer_timeout, 3000), application:set_env(rabbit, channel_tick_interval, 500).",
-                    in: own.folder)
+                    in: privateServers.folder)
                 let process = try system.start("dead-letter")
                 try await system.ready()
-                try await system.client.publish(givenUp([1], reason: "was_away"), timeout: .hang)
+                try await system.client.publish(makeLetter([1], reason: "was_away"), timeout: .hang)
                 try await eventually("the letter") { try await count(system) == 1 }
                 // Whoever holds one of a stream is ended, up to RabbitMQ 4.2.
                 var channel = try RawChannel(system.amqpURL)

@@ -26,19 +26,19 @@ struct DoctorTests {
     }
 
     private func findings(_ system: TestSystem) async throws -> [Finding] {
-        let done = try await doctor(system, ["--json"])
-        #expect(done.errors == "")
-        let found = try done.output.split(separator: "\n").map { line in
+        let result = try await doctor(system, ["--json"])
+        #expect(result.errors == "")
+        let found = try result.output.split(separator: "\n").map { line in
             try JSONDecoder().decode(Finding.self, from: Data(line.utf8))
         }
-        #expect(done.status == (found.isEmpty ? 0 : 1))
+        #expect(result.status == (found.isEmpty ? 0 : 1))
         #expect(found.allSatisfy { !$0.mend.isEmpty })
         return found
     }
 
     /// Waits until each of these is said: a subject, and a part of what is wrong with it. Statistics are some seconds
     /// late.
-    private func finds(_ wanted: [(String, String)], _ system: TestSystem) async throws {
+    private func expectFindings(_ wanted: [(String, String)], _ system: TestSystem) async throws {
         var last: [Finding] = []
         func missing() -> [(String, String)] {
             wanted.filter { want in !last.contains { $0.subject == want.0 && $0.problem.contains(want.1) } }
@@ -51,11 +51,11 @@ struct DoctorTests {
     }
 
     @Test("says so when all is well, finds what is set or made beside it, and is content when that is gone")
-    func beside() async throws {
+    func extraObjects() async throws {
         try await TestSystem.with(isLong: true) { system in
-            let well = try await doctor(system)
-            #expect(well.status == 0)
-            #expect(well.output.hasPrefix("No problems found: "))
+            let healthy = try await doctor(system)
+            #expect(healthy.status == 0)
+            #expect(healthy.output.hasPrefix("No problems found: "))
 
             let vhost = system.name
             let policy = Self.policy
@@ -78,7 +78,7 @@ struct DoctorTests {
             var raw = try RawChannel(system.amqpURL)
             try raw.consume("retry.1min")
 
-            try await finds(
+            try await expectFindings(
                 [
                     ("queue pricing.accepted", "policy short"), ("queue pricing.accepted", "operator policy old"),
                     ("queue pricing.accepted", "delivery-limit 3"), ("queue pricing.accepted", "max-length 9"),
@@ -133,7 +133,7 @@ struct DoctorTests {
 
             var raw = try RawChannel(system.amqpURL)
             try raw.publish([1], to: "retry.3s", key: "a-queue-that-is-gone")
-            try await finds(
+            try await expectFindings(
                 [
                     ("binding event_bundles → pricing.accepted", "'bundled.booking.accepted' is missing"),
                     ("queue stats.settled", "does not exist"), ("exchange customer_events", "does not exist"),
@@ -157,29 +157,32 @@ struct DoctorTests {
             for (limit, isTooLow) in [(1_000_000, false), (20, false), (5, true)] + unlimited {
                 try await system.broker("PUT", "policies/\(system.name)/limit", policy + "\(limit)}}")
                 var found: [Finding] = []
-                func isRight() -> Bool {
+                func isAsExpected() -> Bool {
                     found.contains { $0.problem.contains("delivery-limit \(limit)") } == isTooLow
                         && found.isEmpty == !isTooLow
                 }
                 try? await eventually("the policy \(limit) is judged") {
                     found = try await findings(system)
-                    return isRight()
+                    return isAsExpected()
                 }
-                #expect(isRight(), "\(limit): \(found.map { "\($0.subject) \($0.problem)" }.joined(separator: "\n"))")
+                #expect(
+                    isAsExpected(), "\(limit): \(found.map { "\($0.subject) \($0.problem)" }.joined(separator: "\n"))")
             }
         }
     }
 
     @Test("does without the broker's statistics, and says what it can't know then")
     func noStatistics() async throws {
-        try await PrivateServers.with("no-statistics", only: "rabbitmq") { own in
-            try await TestSystem.with(servers: own.servers) { system in
+        try await PrivateServers.with("no-statistics", only: "rabbitmq") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers) { system in
                 try await TestEnvironment.evaluate(
-                    "application:set_env(rabbitmq_management, disable_management_stats, true).", in: own.folder)
-                let told = try await doctor(system)
-                #expect(told.status == 0, "\(told)")
+                    "application:set_env(rabbitmq_management, disable_management_stats, true).",
+                    in: privateServers.folder)
+                let result = try await doctor(system)
+                #expect(result.status == 0, "\(result)")
                 #expect(
-                    told.output.contains("No problems found: ") && told.output.contains("Consumers are not checked"))
+                    result.output.contains("No problems found: ") && result.output.contains("Consumers are not checked")
+                )
             }
         }
     }

@@ -121,8 +121,8 @@ extension TestSystem {
     /// Runs a command in the system's Redis database.
     @discardableResult
     func redis(_ command: String...) async throws -> String {
-        let done = try await run("/usr/bin/redis-cli", ["-u", environment["REDIS_URL"] ?? ""] + command)
-        return done.output.trimmingCharacters(in: .whitespacesAndNewlines)
+        let result = try await run("/usr/bin/redis-cli", ["-u", environment["REDIS_URL"] ?? ""] + command)
+        return result.output.trimmingCharacters(in: .whitespacesAndNewlines)
     }
 }
 

@@ -2,7 +2,7 @@ import CarameloSupport
 import Testing
 
 @Suite("Wrong settings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct WrongSettingTests {
+struct ConfigurationErrorTests {
     @Test(
         "end the service with status 78 and one line that names the variable, and no secret", .serialized,
         arguments: [
@@ -25,14 +25,14 @@ struct WrongSettingTests {
         ])
     func settings(service: String, variable: String, value: String) async throws {
         // Should the setting be taken, the service finds no server there.
-        let others = [
+        let defaults = [
             "HTTP_PORT": "0", "AMQP_URL": "amqp://127.0.0.1:1/", "DATABASE_URL": "postgres://127.0.0.1:1/none",
             "REDIS_URL": "redis://127.0.0.1:1",
         ]
-        let ended = try await run(
-            TestEnvironment.binaries + "/" + service, [], environment: others.merging([variable: value]) { $1 })
-        let said = ended.output + ended.errors
-        #expect(ended.status == 78 && said.split(separator: "\n").count == 1, "\(said)")
-        #expect(said.contains(variable) && !said.contains("cret"), "\(said)")
+        let result = try await run(
+            TestEnvironment.binaries + "/" + service, [], environment: defaults.merging([variable: value]) { $1 })
+        let output = result.output + result.errors
+        #expect(result.status == 78 && output.split(separator: "\n").count == 1, "\(output)")
+        #expect(output.contains(variable) && !output.contains("cret"), "\(output)")
     }
 }

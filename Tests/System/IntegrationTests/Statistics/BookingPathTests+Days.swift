@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloSupport
 import Testing
 
-extension BookingWayTests {
+extension BookingPathTests {
     @Test("the report counts a booking on the day of its outcome in REPORT_TIME_ZONE")
     func days() async throws {
         let zones = ["Pacific/Kiritimati", "Pacific/Pago_Pago"]

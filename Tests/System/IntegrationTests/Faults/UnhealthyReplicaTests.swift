@@ -6,7 +6,7 @@ import Foundation
 import Testing
 
 @Suite("A replica that can't work", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct SickReplicaTests {
+struct UnhealthyReplicaTests {
     enum Outage: CaseIterable { case refusing, silent }
 
     /// Starts a replica that reaches its server through an address of its own, and then cuts it off.
@@ -26,24 +26,24 @@ struct SickReplicaTests {
     @Test("booking-intake keeps its requests while it is alone, then gives them to another", arguments: Outage.allCases)
     func bookings(_ outage: Outage) async throws {
         try await TestSystem.with(["pricing"]) { system in
-            let (sick, address) = try await startCutOff("booking-intake", outage, system)
+            let (unhealthy, address) = try await startCutOff("booking-intake", outage, system)
             let shop = try Shop(system)
             for number in 1...5 { try shop.request("b\(number)") }
             let cancellation = try shop.command("cancel", "unknown")
-            try await shop.wait("it has noticed") { try await sick.get("readyz").body.contains("PostgreSQL: ") }
+            try await shop.wait("it has noticed") { try await unhealthy.get("readyz").body.contains("PostgreSQL: ") }
             #expect(try shop.look(at: QueueName.requests)?.messages ?? 0 == 0)
 
             let healthy = try system.start("booking-intake")
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 5 }
             // This answer needs every consumer of requests to confirm that it holds none.
             #expect(try await shop.answers(to: [cancellation]).map(\.code) == [.notFound])
-            for replica in [sick, healthy] {
+            for replica in [unhealthy, healthy] {
                 #expect(!replica.logged.contains("message failed") && !replica.logged.contains("quarantining messages"))
             }
             guard outage == .silent else { return }
 
             address.setSilent(false)
-            try await shop.wait("it is ready again") { try await sick.get("readyz").status == 200 }
+            try await shop.wait("it is ready again") { try await unhealthy.get("readyz").status == 200 }
             healthy.signal(SIGTERM)
             #expect(await healthy.end() == 0)
             #expect(try await system.book().status == .confirmed)
@@ -52,13 +52,13 @@ struct SickReplicaTests {
     }
 
     @Test("stats gives its events to another replica, and each counts once", arguments: Outage.allCases)
-    func figures(_ outage: Outage) async throws {
+    func statistics(_ outage: Outage) async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            let (sick, address) = try await startCutOff("stats", outage, system)
+            let (unhealthy, address) = try await startCutOff("stats", outage, system)
             for _ in 1...3 { _ = try await system.book() }
             try system.start("stats")
             try await eventually("the events are given back") {
-                sick.logged.split(separator: "\n").contains {
+                unhealthy.logged.split(separator: "\n").contains {
                     $0.contains("messages given back") && $0.contains(QueueName.figures)
                 }
             }

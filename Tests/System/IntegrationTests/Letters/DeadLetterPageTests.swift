@@ -7,7 +7,7 @@ import Testing
 
 /// The web page of the dead letters: who may do what there, and what it does.
 @Suite("The page of the dead letters", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct PageTests {
+struct DeadLetterPageTests {
     private static let token = "the token of these tests"
 
     private func publish(_ system: TestSystem, _ body: String, id: String, error: String) async throws {
@@ -39,10 +39,10 @@ struct PageTests {
     }
 
     private func logIn(_ replica: ServiceProcess, as name: String = "ana") async throws -> [String: String] {
-        let answer = try await replica.ask("/login", form: ["name": name, "token": Self.token, "to": "/letters"])
-        #expect(answer.status == 303)
-        #expect(answer.headers["location"] == "/letters")
-        let cookie = try #require(answer.headers["set-cookie"])
+        let response = try await replica.ask("/login", form: ["name": name, "token": Self.token, "to": "/letters"])
+        #expect(response.status == 303)
+        #expect(response.headers["location"] == "/letters")
+        let cookie = try #require(response.headers["set-cookie"])
         #expect(cookie.contains("HttpOnly") && cookie.contains("SameSite=Lax") && !cookie.contains("Secure"))
         return ["Cookie": String(cookie.prefix { $0 != ";" })]
     }
@@ -58,8 +58,9 @@ struct PageTests {
                 ("HEAD http://example.com/", "localhost", "403"), ("HEAD /nothing", "localhost", "404"),
                 ("HEAD /logout", "localhost", "405"),
             ] {
-                let answer = try #require(try await replica.exchange("\(request) HTTP/1.1\r\nHost: \(host)\r\n\r\n"))
-                #expect(answer.hasPrefix("HTTP/1.1 \(start) ") && answer.hasSuffix("\r\n\r\n"), "\(request) \(host)")
+                let response = try #require(try await replica.exchange("\(request) HTTP/1.1\r\nHost: \(host)\r\n\r\n"))
+                #expect(
+                    response.hasPrefix("HTTP/1.1 \(start) ") && response.hasSuffix("\r\n\r\n"), "\(request) \(host)")
             }
             let refusal = try await replica.exchange("PUT /discard HTTP/1.1\r\nHost: localhost\r\n\r\n")
             #expect(refusal?.contains("\r\nAllow: GET, HEAD, POST\r\n") == true)
@@ -120,16 +121,16 @@ struct PageTests {
                 (form, session.merging(["Sec-Fetch-Site": "cross-site"]) { $1 }),
             ]
             for (token, headers) in forged {
-                let answer = try await second.ask(
+                let response = try await second.ask(
                     "/discard", form: ["id": id, "why": "x", "form": token], headers: headers)
-                #expect(answer.status == 403, "\(token) \(headers)")
+                #expect(response.status == 403, "\(token) \(headers)")
             }
             var broken = session
             broken["Cookie"] = session["Cookie"].map { $0.dropLast() + ($0.hasSuffix("0") ? "1" : "0") }
             for headers in [[:], broken] {
-                let answer = try await second.ask(
+                let response = try await second.ask(
                     "/discard", form: ["id": id, "why": "x", "form": form], headers: headers)
-                #expect(answer.status == 401)
+                #expect(response.status == 401)
             }
             #expect(try await ids(system, 1) == [id])
 
@@ -278,8 +279,8 @@ struct PageTests {
                 "/replay", form: ["form": replay.form, "action": replay.action, "id": ids[1]], headers: session)
             #expect(begun.headers["location"] == "/replays/\(replay.action)")
             try await eventually("it took effect") {
-                let answer = try await replica.ask("/replays/\(replay.action)/progress", headers: session)
-                let report = try JSON.decode(ReplayReport.self, from: Array(answer.body.utf8))
+                let response = try await replica.ask("/replays/\(replay.action)/progress", headers: session)
+                let report = try JSON.decode(ReplayReport.self, from: Array(response.body.utf8))
                 return report.state == .finished && report.succeeded == 1 && report.by == "ana (unverified)"
             }
             try await eventually("it is booked") { try await system.stored("SELECT count(*) FROM bookings") == 1 }
@@ -293,7 +294,7 @@ struct PageTests {
     }
 
     @Test("for nonsense a page says what is wrong")
-    func nonsense() async throws {
+    func invalidRequests() async throws {
         try await TestSystem.with(["dead-letter"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             let replica = system.replicas(of: "dead-letter")[0]
             let session = try await logIn(replica)
@@ -309,13 +310,14 @@ struct PageTests {
     }
 
     @Test("while the broker is unavailable, a page says so")
-    func brokerAway() async throws {
-        try await PrivateServers.with("page", only: "rabbitmq") { own in
+    func brokerUnavailable() async throws {
+        try await PrivateServers.with("page", only: "rabbitmq") { privateServers in
             let environment = ["HTTP_ADMIN_TOKEN": Self.token]
-            try await TestSystem.with(["dead-letter"], servers: own.servers, environment: environment) { system in
+            try await TestSystem.with(["dead-letter"], servers: privateServers.servers, environment: environment) {
+                system in
                 let replica = system.replicas(of: "dead-letter")[0]
                 let session = try await logIn(replica)
-                try await own.act("kill", "rabbitmq")
+                try await privateServers.act("kill", "rabbitmq")
                 var page = try await replica.ask("/", headers: session)
                 try await eventually("the page says that it may be out of date, or that there are no letters to show") {
                     page = try await replica.ask("/", headers: session)

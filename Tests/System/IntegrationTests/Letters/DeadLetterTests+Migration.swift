@@ -8,13 +8,15 @@ import Testing
 extension DeadLetterTests {
     @Test("letters move to another broker with what was done with them, once")
     func migrate() async throws {
-        try await PrivateServers.with("old-broker", only: "rabbitmq") { own in
-            try await TestSystem.with([], servers: own.servers) { old in
+        try await PrivateServers.with("old-broker", only: "rabbitmq") { privateServers in
+            try await TestSystem.with([], servers: privateServers.servers) { old in
                 for service in ["booking-intake", "dead-letter"] { try old.start(service) }
                 try await old.ready()
                 try await old.client.publish(
-                    (0..<700).map { givenUp(SampleRequest().body, id: "m\($0)", reason: $0 < 5 ? "was_away" : "other") }
-                        + [givenUp([UInt8](repeating: 0xff, count: 150_000), id: "big", reason: "too_large")],
+                    (0..<700).map {
+                        makeLetter(SampleRequest().body, id: "m\($0)", reason: $0 < 5 ? "was_away" : "other")
+                    }
+                        + [makeLetter([UInt8](repeating: 0xff, count: 150_000), id: "big", reason: "too_large")],
                     timeout: .hang)
                 try await eventually("701 letters") { try await count(old) == 701 }
                 let all = try await letters(old, "--reason", "other").compactMap { $0["id"] as? String }
@@ -26,10 +28,10 @@ extension DeadLetterTests {
                     let url = ["OLD_AMQP_URL": old.amqpURL]
                     let settings = ["AMQP_URL": new.amqpURL(of: "dead-letter")]
                     func migrate(_ environment: [String: String]) async throws -> (status: Int32, text: String) {
-                        let done = try await run(
+                        let result = try await run(
                             TestEnvironment.binaries + "/dead-letter", ["migrate"],
                             environment: settings.merging(environment) { $1 })
-                        return (done.status, done.output + done.errors)
+                        return (result.status, result.output + result.errors)
                     }
                     #expect(try await migrate([:]).status == 78)
                     let running = try await migrate(url)
@@ -41,7 +43,7 @@ extension DeadLetterTests {
                     for _ in 0..<2 { try new.start("dead-letter") }
                     try await new.ready()
                     try await new.client.publish(
-                        (0..<20).map { givenUp([UInt8($0)], id: "new\($0)", reason: "new") }, timeout: .hang)
+                        (0..<20).map { makeLetter([UInt8($0)], id: "new\($0)", reason: "new") }, timeout: .hang)
                     try await eventually("20 letters") { try await count(new) == 20 }
                     // Interrupted at any time.
                     for delay in ["0.2", "0.5", "0.8"] {
@@ -50,8 +52,8 @@ extension DeadLetterTests {
                             ["-s", "KILL", delay, TestEnvironment.binaries + "/dead-letter", "migrate"],
                             environment: settings.merging(url) { $1 })
                     }
-                    let done = try await migrate(url)
-                    #expect(done.status == 0 && done.text.contains("701 letters at the new broker"), "\(done)")
+                    let result = try await migrate(url)
+                    #expect(result.status == 0 && result.text.contains("701 letters at the new broker"), "\(result)")
                     let again = try await migrate(url)
                     #expect(again.text.contains("701 letters at the new broker, 0 of them new"), "\(again)")
                     let same = try await migrate(["OLD_AMQP_URL": new.amqpURL])

@@ -23,16 +23,16 @@ extension DeadLetterTests {
     }
 
     private func bodies(_ system: TestSystem, _ arguments: String...) async throws -> [String] {
-        let done = try await run(
+        let result = try await run(
             TestEnvironment.binaries + "/dead-letter", ["list", "--json"] + arguments, environment: system.environment)
-        return try done.output.split(separator: "\n").map {
+        return try result.output.split(separator: "\n").map {
             let letter = try JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any]
             return letter?["body"] as? String ?? ""
         }
     }
 
     @Test("600 letters with one fault are fixed by one bulk edit, restored by undo, and booked")
-    func oneChange() async throws {
+    func bulkEdit() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats", "dead-letter"]) { system in
             let requests = (0..<600).map { _ in SampleRequest() }
             try await system.client.publish(requests.map(envelope), timeout: .hang)

@@ -6,25 +6,25 @@ import Foundation
 import Testing
 
 @Suite("A booking's way", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct BookingWayTests {
+struct BookingPathTests {
     @Test("a booking is confirmed with its price, counted once, and gets its candies")
     func confirmed() async throws {
         try await TestSystem.with(hasBrokerUsers: true) { system in
             var child = SampleRequest()
             child.age = 11
             child.hasPet = true
-            var grown = SampleRequest()
-            grown.age = 12
-            grown.hasPromotion = true
-            grown.email = "JUAN@example.com"
-            grown.destination = "Cartagena"
+            var twelveYearOld = SampleRequest()
+            twelveYearOld.age = 12
+            twelveYearOld.hasPromotion = true
+            twelveYearOld.email = "JUAN@example.com"
+            twelveYearOld.destination = "Cartagena"
             let first = try await system.book(child)
-            let second = try await system.book(grown)
+            let second = try await system.book(twelveYearOld)
             #expect(first.status == .confirmed)
             #expect(first.totalPrice == child.price)
             #expect(first.loyaltyPoints == 500 + child.price / 1_000_000)
             #expect(first.firstBooking == true)
-            #expect(second.totalPrice == grown.price)
+            #expect(second.totalPrice == twelveYearOld.price)
             #expect(second.firstBooking == false)
             #expect(second.bookingNumber > first.bookingNumber)
             try await eventually("the report") {
@@ -32,7 +32,7 @@ struct BookingWayTests {
                 return report.bookingsConfirmed == 2 && report.candies.count == 3
             }
             let report = try await system.report()
-            #expect(report.totalCollected == child.price + grown.price)
+            #expect(report.totalCollected == child.price + twelveYearOld.price)
             #expect(report.taxCollected == 2_560_000 + 5_000_000 + 1_250_000)
             #expect(report.discounts == 2_500_000)
             #expect((report.pets, report.infants, report.promotions) == (1, 1, 1))
@@ -68,8 +68,8 @@ struct BookingWayTests {
         try await TestSystem.with(hasBrokerUsers: true) { system in
             let fare = #"{"destination": "Leticia", "base_fare": 100, "tax": 5, "pet_tax": 7}"#
             #expect(try await system.ask("destination.set", fare) == .done)
-            let question = #"{"destination": "Leticia", "has_pet": true, "has_promotion": true}"#
-            let quote = try await system.ask("query.quote", question, as: Quote.self)
+            let query = #"{"destination": "Leticia", "has_pet": true, "has_promotion": true}"#
+            let quote = try await system.ask("query.quote", query, as: Quote.self)
             #expect((quote.baseFare, quote.discount, quote.tax, quote.petTax, quote.totalPrice) == (100, 10, 5, 7, 102))
             var request = SampleRequest()
             request.destination = "Leticia"
