@@ -16,8 +16,8 @@ extension AssistantTests {
             #expect(try await ask(system, "¿Hay vuelos a Cali el 31 de diciembre de 2089?").text.contains("F7"))
 
             // Up to 0.3 the user had no right to query.flights.
-            let rights = #"{"exchange": "bookings", "write": "^query\\.(destinations|quote)$", "read": ".*"}"#
-            _ = try await system.broker("PUT", "topic-permissions/\(system.name)/assistant-\(system.name)", rights)
+            let permissions = #"{"exchange": "bookings", "write": "^query\\.(destinations|quote)$", "read": ".*"}"#
+            _ = try await system.broker("PUT", "topic-permissions/\(system.name)/assistant-\(system.name)", permissions)
             for replica in system.replicas(of: "assistant") {
                 replica.signal(SIGTERM)
                 await replica.end()
@@ -38,9 +38,9 @@ extension AssistantTests {
             let done = try await run(
                 "/bin/sh", ["-c", script, "sh", TestEnvironment.binaries + "/bookings", "\(hangSeconds)"] + lines,
                 environment: ["AMQP_URL": system.amqpURL])
-            let answers = done.output.split(separator: "\n")
-            try #require(done.status == 0 && answers.count == 2, "\(done)")
-            #expect(answers[0].contains("208,000 pesos") && answers[1].contains("248,000 pesos"))
+            let replies = done.output.split(separator: "\n")
+            try #require(done.status == 0 && replies.count == 2, "\(done)")
+            #expect(replies[0].contains("208,000 pesos") && replies[1].contains("248,000 pesos"))
             for line in ["“hotel”", "  1. How much is a flight to Cali?", "Choose a number", "to Cali with a pet?"] {
                 #expect(done.errors.contains(line), "\(done.errors)")
             }

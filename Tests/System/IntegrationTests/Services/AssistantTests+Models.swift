@@ -31,10 +31,10 @@ extension AssistantTests {
                 ]
                 let assistant = try system.start("assistant", environment: settings)
                 try await system.ready()
-                let answer = try await ask(system, Self.question)
-                #expect(answer.by == by, "\(model): \(answer)")
-                #expect(answer.text.contains(Self.price), "\(model): \(answer)")
-                #expect(answer.understood == "¿Cuánto cuesta un vuelo a Cali con una mascota?", "\(model): \(answer)")
+                let reply = try await ask(system, Self.question)
+                #expect(reply.by == by, "\(model): \(reply)")
+                #expect(reply.text.contains(Self.price), "\(model): \(reply)")
+                #expect(reply.understood == "¿Cuánto cuesta un vuelo a Cali con una mascota?", "\(model): \(reply)")
                 assistant.signal(SIGTERM)
                 await assistant.end()
             }

@@ -17,9 +17,9 @@ struct BookingPageTests {
             {"flight_id": "F<1>", "destination": "San Andrés", "departs_at": "2099-01-01T02:00:00Z", "seats": 9}
             """
         #expect(try await system.ask("flight.schedule", flight) == .done)
-        let members = ["Marta <b> Ruiz", "Eva Ruiz"].enumerated().map { place, name in
+        let members = ["Marta <b> Ruiz", "Eva Ruiz"].enumerated().map { index, name in
             var request = SampleRequest()
-            request.id = "ruiz.\(place + 1)"
+            request.id = "ruiz.\(index + 1)"
             request.name = name
             request.more = #", "flight_id": "F<1>""#
             return String(decoding: request.body, as: UTF8.self)
@@ -33,7 +33,7 @@ struct BookingPageTests {
     @Test(
         "is found, tells its story, and sends its confirmation again",
         .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
-    func story() async throws {
+    func historyAndResend() async throws {
         let server = try MailServer("{}")
         defer { server.stop() }
         let mail = ["SMTP_URL": "smtp://127.0.0.1:\(server.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]
@@ -54,15 +54,15 @@ struct BookingPageTests {
                 ClientMessage("booking.request", Array(#"{"request_id": "\#($0)", "#.utf8), messageID: "of-\($0)")
             }
             try await system.client.publish(broken, timeout: .hang)
-            let letterLink = "href=\"https://letters.example.com/letters/"
-            try await waitFor(letterLink, on: "/booking?id=ruiz.10")
-            try await waitFor(letterLink)
+            let deadLetterLink = "href=\"https://letters.example.com/letters/"
+            try await waitFor(deadLetterLink, on: "/booking?id=ruiz.10")
+            try await waitFor(deadLetterLink)
 
             let booking = try await page("/booking?id=ruiz.1").body
             #expect(booking.contains("Marta &lt;b&gt; Ruiz") && !booking.contains("<b>"))
             #expect(booking.contains("31 December 2098, 21:00 (UTC−5)") && booking.contains("/booking?id=ruiz.2"))
             #expect(booking.contains("juan@example.com → marta@example.com"))
-            #expect(booking.ranges(of: letterLink).count == 1)
+            #expect(booking.ranges(of: deadLetterLink).count == 1)
             #expect(try await page("/booking?id=ruiz.10").status == 404)
             #expect(try await page("/booking?id=%3Cb%3E%00").status == 404)
 
@@ -95,7 +95,7 @@ struct BookingPageTests {
     }
 
     @Test("is searched in stretches, each of which says how far it has looked")
-    func stretches() async throws {
+    func pagedSearch() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], environment: settings) { system in
             let stats = system.replicas(of: "stats")[0]
             try await system.load("a", 150, isMixed: false)
@@ -111,7 +111,7 @@ struct BookingPageTests {
     }
 
     @Test("lists the same group as the terminal, without a pending stranger whose name matches the group's id")
-    func strangerWithTheNameOfAGroup() async throws {
+    func passengerNamedLikeGroup() async throws {
         try await TestSystem.with(["booking-intake", "stats", "dead-letter"], environment: settings) { system in
             let request = "request --age 30 --email lara@example.com --destination Cali --no-wait"
             try await system.command("\(request) --id lara --name", "Ana Lara", "--with", "Eva Lara, 7")

@@ -24,7 +24,7 @@ struct BrokerUserTests {
     }
 
     @Test("upstream systems can't publish a forged price")
-    func forged() async throws {
+    func forgedPriceIsRefused() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             let request = try await pending(system)
             let price = try await forgedPrice(of: request, system)
@@ -44,14 +44,14 @@ struct BrokerUserTests {
     }
 
     @Test("a question that its user may not ask fails at once, with the right that is missing")
-    func refused() async throws {
+    func forbiddenQuery() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             let client = BookingClient(addresses: try AMQPAddress.list(system.amqpURL(of: "upstream")), name: "shop")
             await #expect {
                 _ = try await client.ask("query.comments", Array("{}".utf8), timeout: .hang)
             } throws: {
-                guard case .refused(let why) = $0 as? ClientError else { return false }
-                return why.contains("query.comments") && "\($0)".contains("`operator`")
+                guard case .refused(let reason) = $0 as? ClientError else { return false }
+                return reason.contains("query.comments") && "\($0)".contains("`operator`")
             }
             await client.close()
         }
@@ -72,7 +72,7 @@ struct BrokerUserTests {
     }
 
     @Test("a client that is closed while it waits for the broker stops waiting")
-    func closed() async throws {
+    func closeWhileConnecting() async throws {
         let client = BookingClient(addresses: try AMQPAddress.list("amqp://127.0.0.1:1/"), name: "shop")
         let connecting = Task { try await client.connect(timeout: .hang) }
         try await Task.sleep(for: .milliseconds(100))
@@ -83,7 +83,7 @@ struct BrokerUserTests {
     @Test(
         "a message that bypasses the permissions with the header CC or BCC becomes a dead letter",
         arguments: ["CC", "BCC"])
-    func copied(header: String) async throws {
+    func copyHeaders(header: String) async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"], hasBrokerUsers: true) { system in
             let request = try await pending(system)
             let price = try await forgedPrice(of: request, system)
@@ -178,7 +178,7 @@ struct BrokerUserTests {
 
     @Test(
         "a service waits for missing queues and names them, if only the operator may declare them")
-    func missing() async throws {
+    func missingQueue() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], hasBrokerUsers: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
             try await system.broker("DELETE", "queues/\(system.name)/pricing.accepted")

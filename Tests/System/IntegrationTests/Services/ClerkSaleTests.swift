@@ -6,8 +6,8 @@ import Testing
 @Suite("A clerk's sales at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkSaleTests {
     /// Side queries get a tenth of it, so a slow machine loses no part of the output.
-    private let patient = "--timeout \(10 * hangSeconds)"
-    private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7 \(patient)" }
+    private let longTimeout = "--timeout \(10 * hangSeconds)"
+    private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7 \(longTimeout)" }
 
     /// OUT has five seats, and BACK has three.
     private func withFlights(_ body: (TestSystem) async throws -> Void) async throws {
@@ -29,7 +29,7 @@ struct ClerkSaleTests {
             let sold = try await system.command("\(sale) --id f")
             #expect(sold.contains("4 confirmed bookings") && sold.contains("BACK from Cali to Leticia"), "\(sold)")
             #expect(sold.matches(of: /Marta, with a pet/).count == 2 && !sold.contains("Eva, with"), "\(sold)")
-            #expect(try await system.command("trip show 3 \(patient)") == sold)
+            #expect(try await system.command("trip show 3 \(longTimeout)") == sold)
             #expect(try await system.command("\(sale) --id f") == sold)
 
             #expect(try await system.command("\(sale) --id g", status: 1).contains("0 confirmed bookings"))
@@ -68,7 +68,7 @@ struct ClerkSaleTests {
             for line in [
                 "trip show f", "status f.1", "flight passengers OUT", "flight passengers BACK", "flight cancel OUT",
             ] {
-                let shown = try await system.command("\(line) \(patient)")
+                let shown = try await system.command("\(line) \(longTimeout)")
                 #expect(shown.contains("BACK departs before LATE arrives"), "\(line): \(shown)")
             }
         }
@@ -123,14 +123,14 @@ struct ClerkSaleTests {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
             for line in ["status 2", "resend #2", "change 2 --phone 555", "comment 2 Good"] {
-                #expect(try await system.command("\(line) \(patient)").contains("Eva"), "\(line)")
+                #expect(try await system.command("\(line) \(longTimeout)").contains("Eva"), "\(line)")
             }
             try await system.command("status 2 --json", status: 2)
             #expect(try await system.command("status 2 --json --by number").contains("Eva"))
             for line in ["status 02", "status 2 --by request", "status 2 --publisher other", "cancel 9 --by number"] {
                 try await system.command(line, status: 2)
             }
-            let asked = try await system.onTerminal("cancel 2 \(patient)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("cancel 2 \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("Cancel booking 2 of Eva? [y/N]"), "\(asked)")
             try await system.command("cancel 2")
             try await system.command("status f.2", status: 1)
@@ -143,8 +143,8 @@ struct ClerkSaleTests {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --flight BACK --id f")
             for line in ["change f.1 --email a@example.com", "cancel f.1", "trip cancel f"] {
-                try await system.onTerminal("\(line) \(patient)", typing: "n\n", status: 1)
-                let shown = try await system.onTerminal("\(line) \(patient)", typing: "n\n", isRedirected: true)
+                try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
+                let shown = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", isRedirected: true)
                 #expect(!shown.contains("[y/N]"), "\(shown)")
             }
             #expect(try await system.command("trip show f").contains("0 confirmed bookings"))

@@ -7,7 +7,7 @@ import Testing
 @Suite("A clerk's tasks at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkTaskTests {
     /// Side queries get a tenth of it, so a slow machine loses no part of the output.
-    private let patient = "--timeout \(10 * hangSeconds)"
+    private let longTimeout = "--timeout \(10 * hangSeconds)"
     private let trip = "--age 30 --email marta@example.com --destination Cali"
 
     @Test("a customer phones: she is found, and her booking has a story")
@@ -15,7 +15,7 @@ struct ClerkTaskTests {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             try await system.command("flight schedule AV1 --destination Cali --seats 9 --departs 2099-12-31T21:00")
             let booked = try await system.command(
-                "request --id f \(trip) --flight AV1 \(patient) --name", "Marta Ñáñez", "--with", "Eva Ruiz, 7")
+                "request --id f \(trip) --flight AV1 \(longTimeout) --name", "Marta Ñáñez", "--with", "Eva Ruiz, 7")
             #expect(booked.contains("31 December 2099, 21:00 UTC−5"), "\(booked)")
             for text in ["Número de reserva: 1", "Solicitud: f. 1", "<MARTA@example.com>", "nanez marta"] {
                 let found = try await system.command("find \(text)")
@@ -26,33 +26,33 @@ struct ClerkTaskTests {
             try await system.command("find Marta --publisher shop-7", status: 64)
 
             try await system.command("change f.1 --email m@example.com")
-            #expect(try await system.command("resend f.1 \(patient)").contains("m@example.com"))
+            #expect(try await system.command("resend f.1 \(longTimeout)").contains("m@example.com"))
             for body in [#"{"request_id": "f.1""#, #"{"request_id": "f.10""#] {
                 try await system.client.publish(ClientMessage("booking.request", Array(body.utf8)), timeout: .hang)
             }
             try await eventually("the letters") { try await system.deadLetters().count == 2 }
-            let story = try await system.command("status f.1 \(patient)")
+            let history = try await system.command("status f.1 \(longTimeout)")
             for part in ["Requested by bookings", "marta@example.com → m@example.com", "Eva Ruiz", "Dead letters ("] {
-                #expect(story.contains(part), "\(story)")
+                #expect(history.contains(part), "\(history)")
             }
-            let json = try JSON.object(Array(await system.command("status f.1 --json --story \(patient)").utf8))
+            let json = try JSON.object(Array(await system.command("status f.1 --json --story \(longTimeout)").utf8))
             #expect(["family", "dead_letters", "missing"].map { json[$0]?.array?.count } == [1, 1, 0])
             #expect(try await !system.command("status f.1 --json").contains("steps"))
         }
     }
 
     @Test("a story says what a booking waits for, and names the parts that it can't have")
-    func gaps() async throws {
+    func incompleteHistory() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             try await system.command("request --id night --name Marta \(trip) --no-wait --publisher shop-7")
             try await eventually("the booking") { try await system.bookings("true") == 1 }
-            for (option, why) in [("", "is not running"), ("--publisher shop-7", "can't be limited")] {
-                let story = try await system.command("status night \(option) \(patient)", status: 2)
-                #expect(story.contains("of Marta is pending") && story.contains("for its price"), "\(story)")
-                #expect(story.contains("Dead letters are omitted") && story.contains(why), "\(story)")
+            for (option, reason) in [("", "is not running"), ("--publisher shop-7", "can't be limited")] {
+                let history = try await system.command("status night \(option) \(longTimeout)", status: 2)
+                #expect(history.contains("of Marta is pending") && history.contains("for its price"), "\(history)")
+                #expect(history.contains("Dead letters are omitted") && history.contains(reason), "\(history)")
             }
             let upstream = system.amqpURL(of: "upstream")
-            let refused = try await system.command("status night \(patient)", as: upstream, status: 2)
+            let refused = try await system.command("status night \(longTimeout)", as: upstream, status: 2)
             #expect(refused.contains("Steps of the history are omitted: this login may not"), "\(refused)")
         }
     }

@@ -33,7 +33,7 @@ struct EuroAirlineTests {
             try await system.ready()
             var output = try await schedule(system)
             output += try await sellAndService(system, server)
-            output += try await account(system)
+            output += try await checkAccounts(system)
             output += try await pages(system)
             output += try server.report().mails.flatMap {
                 [$0.subject] + $0.parts.map(\.text) + $0.calendarFiles.values
@@ -48,10 +48,10 @@ struct EuroAirlineTests {
 
     private func schedule(_ system: TestSystem) async throws -> [String] {
         var output: [String] = []
-        for (place, zone) in [("Madrid", "Europe/Madrid"), ("Tenerife", "Atlantic/Canary")] {
+        for (airport, zone) in [("Madrid", "Europe/Madrid"), ("Tenerife", "Atlantic/Canary")] {
             output.append(
                 try await system.command(
-                    "destination set \(place) --base-fare 79.90 --tax 10.05 --pet-tax 25 --time-zone \(zone)"))
+                    "destination set \(airport) --base-fare 79.90 --tax 10.05 --pet-tax 25 --time-zone \(zone)"))
         }
         try await system.command("destination set Madrid --tax 0 --pet-tax 0 --base-fare", "COP 450000", status: 64)
         let file = TestEnvironment.folder + "/\(system.name).csv"
@@ -117,7 +117,7 @@ struct EuroAirlineTests {
         return output
     }
 
-    private func account(_ system: TestSystem) async throws -> [String] {
+    private func checkAccounts(_ system: TestSystem) async throws -> [String] {
         let collected = 2 * 9_995 + 2 * 12_995
         try await eventually("the statistics are complete") {
             let report = try await system.report()

@@ -48,8 +48,8 @@ struct FlightPageTests {
             expect(
                 try await page(system, "/booking?id=\(request.id)"),
                 has: "<dd>Bogotá", "2099, 11:00", "+57 300 555 0101", "<dd>Spanish")
-            let answer = try await AssistantTests().ask(system, "How much is a flight from Bogotá to San Andrés?")
-            expect(answer.text, has: "99,000 pesos", "flight F1 from Bogotá")
+            let reply = try await AssistantTests().ask(system, "How much is a flight from Bogotá to San Andrés?")
+            expect(reply.text, has: "99,000 pesos", "flight F1 from Bogotá")
 
             try await schedule(system, "F1", #""base_fare": null"#)
             #expect(try await system.ask("flight.cancel", #"{"flight_id": "F1"}"#).cancelled == 1)

@@ -8,8 +8,8 @@ import Testing
 struct HealthCommandTests {
     @Test("tell a sound system from a stopped service and a frozen server, with the login of stats")
     func health() async throws {
-        try await PrivateServers.with("health", only: "redis") { own in
-            try await TestSystem.with(servers: own.servers, hasBrokerUsers: true) { system in
+        try await PrivateServers.with("health", only: "redis") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers, hasBrokerUsers: true) { system in
                 let stats = try #require(system.replicas(of: "stats").first)
                 try await expect(system, status: 0, "All is well.")
                 try await eventually("the page says that all is well") {
@@ -29,12 +29,12 @@ struct HealthCommandTests {
                 }
                 try system.start("pricing")
 
-                try await own.act("pause", "redis")
+                try await privateServers.act("pause", "redis")
                 try await expect(system, status: 1, "stats can't use Redis", "There is 1 problem.")
                 try await eventually("the page works without Redis") {
                     try await stats.get("health?lang=es").body.contains("stats no puede usar Redis")
                 }
-                try await own.act("resume", "redis")
+                try await privateServers.act("resume", "redis")
                 try await expect(system, status: 0, "All is well.")
 
                 let refused = try await system.command("health --json", as: system.amqpURL(of: "pricing"), status: 69)

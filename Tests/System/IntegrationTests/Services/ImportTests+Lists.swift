@@ -5,7 +5,7 @@ import Testing
 
 extension ImportTests {
     @Test("shows what it has understood on a terminal, asks what is open, and prints the options for next time")
-    func dialogue() async throws {
+    func prompts() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let text = """
                 Nombre;Edad;Correo;Destino;Teléfono;Fase
@@ -24,7 +24,7 @@ extension ImportTests {
                 #expect(try await system.bookings() == 0)
 
                 try await system.onTerminal("import \(file)", typing: "1\n1\ny\n")
-                let (status, summary, _) = try await imported(
+                let (status, summary, _) = try await runImport(
                     ["--columns", "Fase=status", "--status", "Abonada=yes", file], system)
                 #expect((status, summary["booked_before"] as? Int, summary["left_out"] as? Int) == (0, 1, 1))
                 #expect(try await system.bookings() == 1)
@@ -33,7 +33,7 @@ extension ImportTests {
     }
 
     @Test("stops for a flight in an unknown column, and judges a pipe before it sends")
-    func evidence() async throws {
+    func checksBeforeSending() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.command("flight schedule tarde7 --destination Cali --seats 9 --departs 2099-12-31T21:00")
             try await with("Nombre;Edad;Correo;Destino;Salida\nAna;34;a@x.co;Cali;tarde7\n", ".csv") { file in
@@ -57,7 +57,7 @@ extension ImportTests {
             func book(_ rows: String, status: Int32, confirmed: Int) async throws {
                 try await with("Grupo,Nombre,Edad,Correo,Destino\n" + rows, ".csv") { file in
                     for _ in 0..<2 {
-                        let done = try await imported(["--groups", file], system)
+                        let done = try await runImport(["--groups", file], system)
                         #expect((done.status, done.summary["confirmed"] as? Int) == (status, confirmed), "\(done.rows)")
                     }
                 }

@@ -17,7 +17,7 @@ extension ImportTests {
             let first = [row("i-1", "Ana"), "", "{", row("i-2", ""), row("i-1", "Ana"), row("i-1", "Eva")]
             let more = [row("i-3", "Ana", ", \"flight_id\": \"none\""), row("i-4", "Ana")]
             try await with((first + more).joined(separator: "\n"), ".jsonl") { file in
-                let (status, summary, rows) = try await imported([file], system)
+                let (status, summary, rows) = try await runImport([file], system)
                 #expect(status == 1)
                 #expect((summary["sent"] as? Int, summary["confirmed"] as? Int) == (3, 2))
                 #expect(summary["rejected"] as? [String: Int] == ["unknown_flight": 1])
@@ -28,7 +28,7 @@ extension ImportTests {
             }
             // The id belongs to another request with the same outcome.
             try await with(row("i-4", "Ana", ", \"flight_id\": \"none\""), ".jsonl") { file in
-                let (status, summary, _) = try await imported([file], system)
+                let (status, summary, _) = try await runImport([file], system)
                 #expect(status == 1)
                 #expect(summary["request_id_reused"] as? Int == 1)
             }

@@ -16,7 +16,7 @@ struct ImportTests {
     }
 
     /// Runs the import, and reads the rows and the summary that `--json` prints.
-    func imported(
+    func runImport(
         _ arguments: [String], _ system: TestSystem
     ) async throws -> (status: Int32, summary: [String: Any], rows: [[String: Any]]) {
         let done = try await run(bookings, ["import", "--json"] + arguments, environment: system.environment)
@@ -47,7 +47,7 @@ struct ImportTests {
                 #expect(try await system.bookings() < 1_000)
 
                 for isLast in [false, true] {
-                    let (status, summary, _) = try await imported([file], system)
+                    let (status, summary, _) = try await runImport([file], system)
                     #expect(status == 0)
                     #expect(summary["confirmed"] as? Int == 1_000)
                     #expect(summary["total_collected"] as? Int == 1_000 * 30_250_000)
@@ -64,14 +64,14 @@ struct ImportTests {
     }
 
     @Test("names rows that may be there already, and books them when asked to")
-    func doubles() async throws {
+    func duplicateRows() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let header = "Localizador;Pasajero;Edad;Correo;Destino\n"
             let ana = "K7;Ana Gómez;34;ana@example.com;Cali\n"
             let family = "K8;Luis Gómez;9;ana@example.com;Cali\nK9;Lucas Gómez;9;ana@example.com;Cali\n"
             try await with(header + ana + ana + family, ".csv") { file in
                 for before in [0, 3] {
-                    let (status, summary, rows) = try await imported([file], system)
+                    let (status, summary, rows) = try await runImport([file], system)
                     #expect((status, summary["doubles"] as? Int) == (1, 1))
                     #expect((summary["confirmed"] as? Int, summary["booked_before"] as? Int) == (3, before))
                     #expect(rows.contains { $0["line"] as? Int == 3 && $0["problem"] as? String == "equal to line 2" })
@@ -82,21 +82,21 @@ struct ImportTests {
             try await with(corrected + "L1;Eva Ríos;40;ana@example.com;Cali\n", ".csv") { file in
                 let report = file + "-report.csv"
                 defer { try? FileManager.default.removeItem(atPath: report) }
-                let (status, summary, rows) = try await imported(["--report", report, file], system)
+                let (status, summary, rows) = try await runImport(["--report", report, file], system)
                 #expect((status, summary["doubles"] as? Int, summary["confirmed"] as? Int) == (1, 1, 3))
                 #expect(rows.contains { ($0["problem"] as? String)?.hasPrefix("like booking ") == true })
                 #expect(try await system.bookings() == 4)
                 // The report leaves it out as well, until somebody says that it is another booking.
-                #expect(try await imported([report], system).status == 0)
+                #expect(try await runImport([report], system).status == 0)
                 #expect(try await system.bookings() == 4)
-                #expect(try await imported(["--doubles", report], system).status == 0)
+                #expect(try await runImport(["--doubles", report], system).status == 0)
                 #expect(try await system.bookings() == 5)
             }
             let sale =
                 "Localizador;Fecha;Pasajero;Edad;Correo;Destino;Total\nK7;2025-10-06;Ana Gómez;34;a@x.co;Leticia;442800\n"
             for (text, recorded) in [(sale, 1), (sale.replacing("ó", with: "o"), 0)] {
                 try await with(text, ".csv") { file in
-                    let (_, summary, _) = try await imported(["--history", file], system)
+                    let (_, summary, _) = try await runImport(["--history", file], system)
                     #expect((summary["recorded"] as? Int, summary["doubles"] as? Int) == (recorded, 1 - recorded))
                 }
             }
@@ -104,17 +104,17 @@ struct ImportTests {
     }
 
     @Test("reports requests without an outcome while the services are down")
-    func away() async throws {
+    func pricingDown() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             try await with(csv(10), "") { file in
-                let checked = try await imported(["--dry-run", file], system)
+                let checked = try await runImport(["--dry-run", file], system)
                 #expect(checked.status == 0)
                 #expect(try await system.bookings() == 0)
-                let (status, summary, _) = try await imported(["--timeout", "2", file], system)
+                let (status, summary, _) = try await runImport(["--timeout", "2", file], system)
                 #expect(status == 2)
                 #expect((summary["sent"] as? Int, summary["no_outcome"] as? Int) == (10, 10))
                 try system.start("pricing")
-                let again = try await imported([file], system)
+                let again = try await runImport([file], system)
                 #expect(again.status == 0)
                 #expect(again.summary["confirmed"] as? Int == 10)
             }
@@ -134,21 +134,21 @@ struct ImportTests {
             let header = "request_id,passenger_name,passenger_age,email,destination\n"
             let text = header + "a-1,Ana,34,a@x.co,Ipiales\n,Eva,35,e@x.co,Ipiales\n,Eva,35,e@x.co,Cali\n"
             try await with(text, ".csv") { file in
-                let first = try await imported([file], system)
+                let first = try await runImport([file], system)
                 #expect(first.status == 1)
                 #expect(first.summary["rejected"] as? [String: Int] == ["unknown_destination": 2])
                 try await register("Ipiales", system)
                 // Repeated ids return the old rejections.
-                let (_, summary, _) = try await imported([file], system)
+                let (_, summary, _) = try await runImport([file], system)
                 #expect(summary["confirmed"] as? Int == 1)
                 for sent in [2, 0] {
-                    let (status, summary, rows) = try await imported(["--rejected", file], system)
+                    let (status, summary, rows) = try await runImport(["--rejected", file], system)
                     #expect(status == 0)
                     #expect((summary["sent"] as? Int, summary["confirmed"] as? Int) == (sent, sent))
                     #expect((summary["skipped"] as? Int, rows.count) == (3 - sent, 3))
                 }
                 // Now the whole file is booked.
-                let last = try await imported([file], system)
+                let last = try await runImport([file], system)
                 #expect(last.status == 0)
                 #expect((last.summary["confirmed"] as? Int, last.summary["booked_before"] as? Int) == (3, 3))
                 #expect(try await system.bookings("status = 'confirmed'") == 3)
@@ -164,32 +164,32 @@ struct ImportTests {
             try await with(text, ".csv") { file in
                 let path = file + "-report.csv"
                 defer { try? FileManager.default.removeItem(atPath: path) }
-                #expect(try await imported(["--report", path, file], system).status == 1)
+                #expect(try await runImport(["--report", path, file], system).status == 1)
                 let report = try String(contentsOfFile: path, encoding: .utf8)
                 let outcomes = report.split(separator: "\r\n").map {
                     $0.split(separator: ";").prefix(2).map(String.init)
                 }
                 #expect(outcomes.dropFirst() == [["2", "rejected"], ["3", "problem"], ["4", "confirmed"]])
                 #expect(report.contains(";'=Ana;34;"))
-                let mended = report.replacing("34;a@x.co;Nowhere", with: "34;a@x.co;Cali").replacing(
+                let corrected = report.replacing("34;a@x.co;Nowhere", with: "34;a@x.co;Cali").replacing(
                     "Eva;;", with: "Eva;35;")
-                try await with(mended, ".csv") { file in
+                try await with(corrected, ".csv") { file in
                     for before in [1, 3] {
-                        let (status, summary, _) = try await imported([file], system)
+                        let (status, summary, _) = try await runImport([file], system)
                         #expect(status == 0)
                         #expect((summary["confirmed"] as? Int, summary["booked_before"] as? Int) == (3, before))
                     }
                 }
                 #expect(try await system.bookings("passenger_name = '=Ana'") == 2)
                 // It replaces neither the report nor the list.
-                #expect(try await imported(["--report", path, file], system).status == 73)
-                #expect(try await imported(["--report", file, file], system).status == 64)
+                #expect(try await runImport(["--report", path, file], system).status == 73)
+                #expect(try await runImport(["--report", file, file], system).status == 64)
             }
         }
     }
 
     @Test("matches destinations by name, and computes ages on the day of the flight")
-    func knowledge() async throws {
+    func destinationsAndAges() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let flight = [
                 "flight", "schedule", "F1", "--destination", "Cali", "--departs", "2040-09-30T04:00:00Z", "--seats",
@@ -201,14 +201,14 @@ struct ImportTests {
                 + "Eva;2032-09-29;e@x.co;CALI;F1\r\nIda;2032-09-30;i@x.co;Cali;F1\r\n"
             try await with(text, ".csv") { file in
                 // Ana is not born yet today; on 29 September 2040 in Colombia Eva is 8, and Ida 7.
-                let (status, summary, _) = try await imported([file], system)
+                let (status, summary, _) = try await runImport([file], system)
                 #expect(status == 1)
                 #expect((summary["problems"] as? Int, summary["confirmed"] as? Int) == (1, 2))
                 #expect(try await system.stored("SELECT passenger_age FROM bookings WHERE passenger_name = 'Eva'") == 8)
                 #expect(try await system.stored("SELECT passenger_age FROM bookings WHERE passenger_name = 'Ida'") == 7)
             }
             try await with("Nombre;Edad;Correo;Destino\nAna;30;a@x.co; santa marta\u{a0}\n", ".csv") { file in
-                let (_, summary, _) = try await imported([file], system)
+                let (_, summary, _) = try await runImport([file], system)
                 #expect(summary["confirmed"] as? Int == 1)
             }
         }
@@ -236,14 +236,14 @@ struct ImportTests {
                 """
             try await with(text, ".csv") { file in
                 for _ in 0..<2 {
-                    let (status, summary, _) = try await imported(["--groups", file], system)
+                    let (status, summary, _) = try await runImport(["--groups", file], system)
                     #expect(status == 1)
                     #expect(summary["confirmed"] as? Int == 3)
                     #expect(summary["rejected"] as? [String: Int] == ["group": 1, "unknown_destination": 1])
                 }
                 let set = #"{"destination": "Macondo", "base_fare": 1, "tax": 0, "pet_tax": 0}"#
                 #expect(try await system.ask("destination.set", set) == .done)
-                let (status, summary, _) = try await imported(["--groups", "--rejected", file], system)
+                let (status, summary, _) = try await runImport(["--groups", "--rejected", file], system)
                 #expect(status == 0)
                 #expect(summary["confirmed"] as? Int == 2)
                 #expect(try await system.bookings("status = 'confirmed'") == 5)

@@ -44,8 +44,8 @@ struct ListenerTests {
                     try await system.bookings("status = 'confirmed'") == round * Self.count
                 }
             }
-            let unheard = try await sent(by: pricing)
-            #expect(unheard < 3 * Self.count / 2, "each price was published by itself, too")
+            let sentWithoutListeners = try await sent(by: pricing)
+            #expect(sentWithoutListeners < 3 * Self.count / 2, "each price was published by itself, too")
 
             for exchange in ["bookings", "booking_notifications", "booking_outcomes"] {
                 try raw.listen("all of \(exchange)", to: exchange, key: "#")

@@ -29,7 +29,7 @@ struct MailReplicaTests {
     }
 
     @Test("a busy one holds few mails, although they came in bundles")
-    func share() async throws {
+    func busyReplica() async throws {
         let slow = try MailServer(#"{"slow": 3600}"#)
         let quick = try MailServer(#"{"slow": 0}"#)
         defer { for server in [slow, quick] { server.stop() } }
@@ -43,7 +43,7 @@ struct MailReplicaTests {
     }
 
     @Test("one that is cut off leaves its mails to another, and none loses a try", arguments: [false, true])
-    func cutOff(isSilent: Bool) async throws {
+    func unreachableServer(isSilent: Bool) async throws {
         let lost = try MailServer()
         let server = try MailServer()
         defer { for each in [lost, server] { each.stop() } }
@@ -51,28 +51,30 @@ struct MailReplicaTests {
             let address = try await MovingAddress(to: lost.port)
             if isSilent { address.setSilent(true) } else { address.close() }
             try publish(20, to: "ana", system)
-            let sick = try system.start("notifier", environment: environment(port: address.port))
-            try await eventually("it holds mails that it can't send") { sick.logged.contains("waiting for SMTP") }
+            let disconnected = try system.start("notifier", environment: environment(port: address.port))
+            try await eventually("it holds mails that it can't send") {
+                disconnected.logged.contains("waiting for SMTP")
+            }
             let healthy = try system.start("notifier", environment: environment(port: server.port))
             try await eventually("all are sent") { try server.report().mails.count >= 20 }
             if isSilent {
                 address.setSilent(false)
-                try await eventually("it is ready again") { try await sick.get("readyz").status == 200 }
+                try await eventually("it is ready again") { try await disconnected.get("readyz").status == 200 }
             }
             #expect(try Set(server.report().mails.map(\.to)).count == 20)
             #expect(try server.report().mails.count + lost.report().mails.count == 20)
-            #expect(![sick, healthy].contains { $0.logged.contains("message failed") })
+            #expect(![disconnected, healthy].contains { $0.logged.contains("message failed") })
         }
     }
 
     @Test("one whose mail server is down at its start is not ready, and says why when asked")
-    func down() async throws {
+    func serverDownAtStart() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
             let notifier = try system.start("notifier", environment: environment(port: 1))
             try await eventually("it answers") {
-                let answer = try? await system.client.ask(
+                let reply = try? await system.client.ask(
                     HealthReporter.notifier.routingKey, HealthQuery(), as: ServiceHealth.self, timeout: .seconds(5))
-                guard case .answered(let health) = answer else { return false }
+                guard case .answered(let health) = reply else { return false }
                 return health.dependencies.contains { $0.problem != nil }
             }
             #expect(try await notifier.get("readyz").body.contains("SMTP"))

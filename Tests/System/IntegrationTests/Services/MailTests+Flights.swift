@@ -40,9 +40,9 @@ extension MailTests {
                 try mails(with: "Ana", "AV2", "1 de febrero de 2100") == 1 && mails(with: "Luis", "cancelad") == 1
                     && mails(with: "1 de enero de 2100, 9:00", "2 de enero de 2100, 11:30") == 2
             }
-            var heard: Set<String?> = []
-            while !heard.contains("booking.cancelled") { heard.insert(await events.next()?.event) }
-            #expect(heard == ["booking.confirmed", "booking.cancelled"])
+            var received: Set<String?> = []
+            while !received.contains("booking.cancelled") { received.insert(await events.next()?.event) }
+            #expect(received == ["booking.confirmed", "booking.cancelled"])
         }
     }
 }

@@ -22,7 +22,7 @@ struct MailTests {
     }
 
     @Test("that a server accepts slowly delay neither other mails nor the end of the service")
-    func slow() async throws {
+    func slowServer() async throws {
         let server = try MailServer(#"{"slow": 10}"#)
         defer { server.stop() }
         try await TestSystem.with(["notifier"], environment: environment(server)) { system in
@@ -47,7 +47,7 @@ struct MailTests {
     }
 
     @Test("that wait are not sent to a person who was forgotten meanwhile")
-    func forgotten() async throws {
+    func erasedRecipient() async throws {
         let server = try MailServer()
         defer { server.stop() }
         let services = ["booking-intake", "pricing", "dead-letter"]
@@ -68,7 +68,7 @@ struct MailTests {
     }
 
     @Test("follow a corrected address, are sent again on request, and stand in the booking's history")
-    func story() async throws {
+    func correctedAddress() async throws {
         let server = try MailServer()
         defer { server.stop() }
         let services = ["booking-intake", "pricing", "notifier"]
@@ -118,7 +118,7 @@ struct MailTests {
     }
 
     @Test("that a server defers are retried for days, and counted separately")
-    func putOff() async throws {
+    func deferredMail() async throws {
         let server = try MailServer()
         defer { server.stop() }
         try await TestSystem.with(["notifier"], environment: environment(server)) { system in

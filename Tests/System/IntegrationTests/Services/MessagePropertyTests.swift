@@ -38,7 +38,7 @@ struct MessagePropertyTests {
     }
 
     @Test("deeply nested headers stop neither their message nor others")
-    func deep() async throws {
+    func nestedHeaders() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             var raw = try RawChannel(system.amqpURL)
             let nested = (0..<300).reduce(AMQPValue.int(1)) { inner, _ in .array([inner]) }
@@ -58,10 +58,11 @@ struct MessagePropertyTests {
     }
 
     @Test("with small frames, bodies are split and headers that don't fit are left out")
-    func frames() async throws {
-        try await PrivateServers.with("frames", only: "rabbitmq") { own in
-            try await TestEnvironment.evaluate("application:set_env(rabbit, frame_max, 8192).", in: own.folder)
-            let address = try #require(try AMQPAddress.list(own.servers.amqpURL(vhost: "")).first)
+    func smallFrames() async throws {
+        try await PrivateServers.with("frames", only: "rabbitmq") { privateServers in
+            try await TestEnvironment.evaluate(
+                "application:set_env(rabbit, frame_max, 8192).", in: privateServers.folder)
+            let address = try #require(try AMQPAddress.list(privateServers.servers.amqpURL(vhost: "")).first)
             var connection = try AMQPConnection(to: address, name: "tests")
             try connection.openChannel(1)
             try connection.selectConfirms(channel: 1)

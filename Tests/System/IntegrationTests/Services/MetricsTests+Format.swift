@@ -18,16 +18,16 @@ extension MetricsTests {
             _ = try await system.report()
             for service in TestSystem.services {
                 let text = try await system.replicas(of: service)[0].get("metrics").body
-                func names(_ mark: String) -> [Substring] {
-                    text.split(separator: "\n").filter { $0.hasPrefix(mark) }.map { $0.split(separator: " ")[2] }
+                func names(_ prefix: String) -> [Substring] {
+                    text.split(separator: "\n").filter { $0.hasPrefix(prefix) }.map { $0.split(separator: " ")[2] }
                 }
                 #expect(names("# TYPE ").count > 5)
                 #expect(names("# TYPE ") == names("# HELP "), "\(service)")
                 let file = TestEnvironment.folder + "/services/\(system.name)/\(service).metrics"
                 try text.appending("\n").write(toFile: file, atomically: true, encoding: .utf8)
-                let judged = try await run(
+                let checked = try await run(
                     "/bin/sh", ["-c", "promtool check metrics <\(file)"])
-                #expect(judged.status == 0, "\(service): \(judged.output)\(judged.errors)")
+                #expect(checked.status == 0, "\(service): \(checked.output)\(checked.errors)")
             }
         }
     }

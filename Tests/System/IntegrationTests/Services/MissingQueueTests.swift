@@ -8,7 +8,7 @@ import Testing
     "A queue that the operator has not declared", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct MissingQueueTests {
     @Test("does not stop the work that does not need the queue")
-    func unneeded() async throws {
+    func unrelatedWork() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
             for queue in [QueueName.questions, "pricing.health"] {
                 try await system.broker("DELETE", "queues/\(system.name)/\(queue)")
@@ -33,7 +33,7 @@ struct MissingQueueTests {
     }
 
     @Test("receives the events that other queues could have taken without it")
-    func shared() async throws {
+    func sharedEvents() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: true) { system in
             let intake = try #require(system.replicas(of: "booking-intake").first)
             try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.candies)")

@@ -17,7 +17,7 @@ struct PublisherTests {
     }
 
     @Test("get their own outcomes, lists and reports, and no others")
-    func own() async throws {
+    func ownData() async throws {
         try await TestSystem.with { system in
             let shop = try client("shop.7", system)
             let other = try client("shop-8", system)
@@ -30,10 +30,10 @@ struct PublisherTests {
             #expect(outcome.publisher == "shop-7" && outcome.status == .confirmed)
             #expect(try await book(SampleRequest(), by: other).publisher == "shop-8")
             #expect(try await system.cancel(child.id) == .done)
-            var announcements = stream.makeAsyncIterator()
+            var events = stream.makeAsyncIterator()
             var seen: [BookingOutcome] = []
-            while seen.count < 2, let announcement = try await announcements.next() {
-                seen.append(try announcement.outcome())
+            while seen.count < 2, let event = try await events.next() {
+                seen.append(try event.outcome())
             }
             #expect(seen.map(\.requestID) == [child.id, child.id])
             #expect(Set(seen.map(\.status)) == [.confirmed, .cancelled])
@@ -114,11 +114,11 @@ struct PublisherTests {
             }
             var after: String? = ""
             var names: [String] = []
-            while let place = after {
-                let query = JSON.encode(DestinationsQuery(after: place))
-                let answer = try await system.client.ask("query.destinations", query, timeout: .hang)
-                #expect(answer.count <= 65_536)
-                let page = try JSON.decode(DestinationList.self, from: answer)
+            while let cursor = after {
+                let query = JSON.encode(DestinationsQuery(after: cursor))
+                let reply = try await system.client.ask("query.destinations", query, timeout: .hang)
+                #expect(reply.count <= 65_536)
+                let page = try JSON.decode(DestinationList.self, from: reply)
                 names += page.destinations.map(\.destination)
                 after = page.next
             }
@@ -132,8 +132,8 @@ struct PublisherTests {
             }
             let all = try await system.ask("query.flights", #"{"destination": "Cali"}"#, as: FlightList.self)
             #expect(all.flights.map(\.flightID) == ["F 0", "F 2", "F 4", "F 1", "F 3"])
-            let place = "\(all.flights[2].departsAt.milliseconds) F 4"
-            let rest = try await system.ask("query.flights", #"{"after": "\#(place)"}"#, as: FlightList.self)
+            let cursor = "\(all.flights[2].departsAt.milliseconds) F 4"
+            let rest = try await system.ask("query.flights", #"{"after": "\#(cursor)"}"#, as: FlightList.self)
             #expect(rest.flights.map(\.flightID) == ["F 1", "F 3"])
             let day = try await system.ask(
                 "query.flights", #"{"from": "2100-01-02", "to": "2100-01-02"}"#, as: FlightList.self)
@@ -149,7 +149,7 @@ struct PublisherTests {
     }
 
     @Test("have exactly the rights that `helm/publishers` gives them")
-    func rights() async throws {
+    func permissions() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], hasBrokerUsers: false) { system in
             let user = try await system.addPublisher("shop")
             let other = try await system.addPublisher("other")
@@ -195,7 +195,7 @@ struct PublisherTests {
     }
 
     @Test("can't have an answer moved into the queue of another command")
-    func movedAnswer() async throws {
+    func reroutedReply() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             let request = SampleRequest()
             _ = try await system.book(request)

@@ -129,10 +129,10 @@ struct RecoveryManualTests {
 
     @Test("bring back the users, dead letters and events of a broker that has lost its data")
     func broker() async throws {
-        try await PrivateServers.with("broker-loss", only: "rabbitmq") { own in
-            try await TestSystem.with(servers: own.servers, hasBrokerUsers: false) { system in
+        try await PrivateServers.with("broker-loss", only: "rabbitmq") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers, hasBrokerUsers: false) { system in
                 let page = try ManualPage("broker-loss")
-                var shell = try OperatorShell(system, brokerFolder: own.folder)
+                var shell = try OperatorShell(system, brokerFolder: privateServers.folder)
                 let shop = try await system.addPublisher("shop")
                 try await send([schedule("F1", seats: 9), request("old", on: "F1")], to: system)
                 try await system.client.publish(ClientMessage("booking.request", Array("{".utf8)), timeout: .hang)

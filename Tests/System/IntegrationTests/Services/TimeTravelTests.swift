@@ -12,7 +12,7 @@ struct TimeTravelTests {
 
     /// Makes three events, which a restore will lose. After it, the same ids would be due again.
     /// - Returns: the highest booking number.
-    private func work(_ name: String, _ system: TestSystem) async throws -> Int {
+    private func makeEvents(_ name: String, _ system: TestSystem) async throws -> Int {
         var other = SampleRequest()
         other.age = 5
         // Each name leads to other figures. Otherwise the statistics from before a restore would look up to date.
@@ -34,20 +34,21 @@ struct TimeTravelTests {
 
     @Test("twice to one snapshot of its volume, and no replica remembers anything")
     func snapshot() async throws {
-        try await PrivateServers.with("snapshot", only: "postgres") { own in
-            try await TestSystem.with(servers: own.servers) { system in
+        try await PrivateServers.with("snapshot", only: "postgres") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers) { system in
                 func restart(after command: String) async throws {
                     try await system.withoutIntake {
-                        try await own.act("stop", "postgres")
-                        let done = try await run("/bin/bash", ["-ec", "cd \"$0\"/postgres; " + command, own.folder])
+                        try await privateServers.act("stop", "postgres")
+                        let done = try await run(
+                            "/bin/bash", ["-ec", "cd \"$0\"/postgres; " + command, privateServers.folder])
                         try #require(done.status == 0, "\(done.errors)")
-                        try await own.act("start", "postgres")
+                        try await privateServers.act("start", "postgres")
                     }
                 }
                 let log = try EventLog(system)
                 _ = try await system.book(kept)
                 try await restart(after: "cp -a data snapshot")
-                var numbers = [try await work("Ana", system)]
+                var numbers = [try await makeEvents("Ana", system)]
                 try await system.expectExactFigures()
                 for service in ["booking-intake", "stats"] {
                     #expect(try await !system.reports("went_back", in: service))
@@ -55,7 +56,7 @@ struct TimeTravelTests {
                 #expect(try await !system.reports("replaced", in: "booking-intake"))
                 for name in ["Eva", "Ida"] {
                     try await restart(after: "rm -r data; cp -a snapshot data")
-                    numbers.append(try await work(name, system))
+                    numbers.append(try await makeEvents(name, system))
                     try await system.expectExactFigures()
                 }
                 try await expectOrder(log, numbers)
@@ -66,10 +67,11 @@ struct TimeTravelTests {
 
     @Test("to a standby that was behind, under a running replica")
     func standby() async throws {
-        try await PrivateServers.with("behind", only: "postgres") { own in
-            try await TestSystem.with(["pricing"], servers: own.servers) { system in
-                let standby = try await ExtraServer.standby(of: own.servers.postgresPort)
-                let url = "postgres://postgres@127.0.0.1:\(own.servers.postgresPort),127.0.0.1:\(standby.port)/"
+        try await PrivateServers.with("behind", only: "postgres") { privateServers in
+            try await TestSystem.with(["pricing"], servers: privateServers.servers) { system in
+                let standby = try await ExtraServer.standby(of: privateServers.servers.postgresPort)
+                let url =
+                    "postgres://postgres@127.0.0.1:\(privateServers.servers.postgresPort),127.0.0.1:\(standby.port)/"
                 try system.start("booking-intake", environment: ["DATABASE_URL": url + system.name])
                 try await system.ready()
                 let log = try EventLog(system)
@@ -85,10 +87,10 @@ struct TimeTravelTests {
                 try await eventually("the standby is cut off") {
                     try await database.query("SELECT count(*) FROM pg_stat_wal_receiver")[0].int(0) == 0
                 }
-                let lost = try await work("Ana", system)
-                try await own.act("kill", "postgres")
+                let lost = try await makeEvents("Ana", system)
+                try await privateServers.act("kill", "postgres")
                 _ = try await database.query("SELECT pg_promote()")
-                try await expectOrder(log, [lost, try await work("Eva", system)])
+                try await expectOrder(log, [lost, try await makeEvents("Eva", system)])
                 #expect(try await database.query("SELECT cause FROM epochs")[0].string(0) == "failover")
                 try await eventually("the loss is noticed") {
                     try await system.reports("went_back", in: "booking-intake")
@@ -106,13 +108,13 @@ struct TimeTravelTests {
             let log = try EventLog(system)
             _ = try await system.book(kept)
             try await shell.type(#"pg_dump -Fc -d "$DATABASE_URL" > dump"#)
-            let lost = try await work("Ana", system)
+            let lost = try await makeEvents("Ana", system)
             // It may lose a deadlock against the running replica.
             try await eventually("the dump is loaded") {
                 let script = #"pg_restore --clean --single-transaction -d "$DATABASE_URL" < dump && echo done || true"#
                 return try await shell.type(script).contains("done")
             }
-            try await expectOrder(log, [lost, try await work("Eva", system)])
+            try await expectOrder(log, [lost, try await makeEvents("Eva", system)])
             try await system.expectExactFigures()
             #expect(try await shell.type("bookings health || true").contains("went back in time"))
             #expect(try await shell.type("bookings health || true").contains("lost-data.md"))

@@ -128,25 +128,25 @@ struct TracingTests {
             let sampled = outcomes.filter { $0.message.headers["traceparent"]?.text?.hasSuffix("-01") == true }
             // This fails in one of a billion runs.
             #expect((1..<40).contains(sampled.count))
-            func announcements() throws -> [CollectedSpan] {
+            func notifierSpans() throws -> [CollectedSpan] {
                 try collector.spans().filter { $0.name == "process notifier.settled" }
             }
             // The notifier must have handled all outcomes, because the rest returns to its queue when it ends.
-            try await eventually("all outcomes are handled") { try announcements().count >= sampled.count }
+            try await eventually("all outcomes are handled") { try notifierSpans().count >= sampled.count }
             await system.endServices()
             let spans = try collector.spans()
-            let told = try announcements()
+            let notified = try notifierSpans()
             #expect(!spans.contains { $0.trace == trace })
             // The first span decides for the whole trace, so traces are complete or absent.
-            #expect(told.count == sampled.count)
-            #expect(Set(told.map(\.trace)).isSubset(of: spans.filter { $0.parent.isEmpty }.map(\.trace)))
+            #expect(notified.count == sampled.count)
+            #expect(Set(notified.map(\.trace)).isSubset(of: spans.filter { $0.parent.isEmpty }.map(\.trace)))
         }
     }
 
     @Test(
         "stops neither bookings nor the end of a service if the collector doesn't answer or is down",
         arguments: [true, false])
-    func away(isSilent: Bool) async throws {
+    func collectorUnavailable(isSilent: Bool) async throws {
         let silent = try await isSilent ? Collector("silent") : nil
         let environment = ["OTEL_EXPORTER_OTLP_ENDPOINT": silent?.endpoint ?? "http://127.0.0.1:1"]
         try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: environment) { system in
@@ -163,8 +163,8 @@ struct TracingTests {
     }
 
     @Test("handles errors of the collector", arguments: ["rejecting", "busy", "locked"])
-    func answers(manner: String) async throws {
-        let collector = try await Collector(manner)
+    func collectorErrors(mode: String) async throws {
+        let collector = try await Collector(mode)
         let environment = [
             "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": collector.endpoint + "/v1/traces",
             "OTEL_EXPORTER_OTLP_HEADERS": "x-key=a%20secret",
@@ -174,7 +174,7 @@ struct TracingTests {
             try raw.publish(Array("no JSON".utf8), to: "event_bundles", key: "bundled.booking.accepted")
             try await eventually("a span arrives") { try collector.spans().count == 1 }
             let pricing = system.replicas(of: "pricing")[0]
-            let isRejecting = manner == "rejecting"
+            let isRejecting = mode == "rejecting"
             try await eventually("the metric is updated") {
                 let metrics = try await pricing.get("metrics").body
                 return metrics.contains(
@@ -186,7 +186,7 @@ struct TracingTests {
     }
 
     @Test("never prevents a service from starting")
-    func wrongSettings() async throws {
+    func invalidSettings() async throws {
         let environment = [
             "OTEL_TRACES_SAMPLER": "xray", "OTEL_EXPORTER_OTLP_ENDPOINT": "https://collector:4317",
             "OTEL_EXPORTER_OTLP_PROTOCOL": "grpc", "OTEL_RESOURCE_ATTRIBUTES": "nonsense",

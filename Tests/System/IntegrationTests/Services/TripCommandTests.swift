@@ -7,7 +7,7 @@ import Testing
 @Suite("Trips at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TripCommandTests {
     /// Side queries get a tenth of it, so a slow machine loses no part of the output.
-    private let patient = "--timeout \(10 * hangSeconds)"
+    private let longTimeout = "--timeout \(10 * hangSeconds)"
 
     /// Runs `body` with the group `family`. Marta and Eva have the bookings 1 and 2 on OUT, and 3 and 4 on BACK. Each
     /// seat costs 100,000, except on DEAR. AFTER departs later than BACK.
@@ -45,7 +45,7 @@ struct TripCommandTests {
     func correction() async throws {
         try await withFamily { system in
             for name in ["3", "a2", "family"] {
-                let shown = try await system.command("trip show \(name) \(patient)")
+                let shown = try await system.command("trip show \(name) \(longTimeout)")
                 #expect(shown.contains("group family: 4 confirmed bookings, $400,000.00"), "\(shown)")
             }
             try await system.command("trip show 99", status: 2)
@@ -66,7 +66,7 @@ struct TripCommandTests {
     @Test("a leg moves as a whole, a missed flight is rebooked, and a flown leg is not cancelled")
     func moveAndCancel() async throws {
         try await withFamily { system in
-            let asked = try await system.onTerminal("trip move 1 --to DEAR \(patient)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("trip move 1 --to DEAR \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("costs $100,000.00 more") && asked.contains("[y/N]"), "\(asked)")
             try await system.command("flight schedule DEAR --seats 1")
             #expect(try await system.command("trip move 1 --to DEAR", status: 1).contains("The flight is full"))
@@ -76,12 +76,12 @@ struct TripCommandTests {
             #expect(try await system.command("trip move 1 --leg AFTER --to OUT").contains("Nothing to do"))
 
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
-            try await system.command("trip move 1 --passenger marta --to DEAR \(patient)", status: 1)
+            try await system.command("trip move 1 --passenger marta --to DEAR \(longTimeout)", status: 1)
             try await system.command("trip move 1 --passenger marta --to DEAR --leg OUT")
-            try await system.command("trip cancel 1 --leg OUT \(patient)", status: 1)
+            try await system.command("trip cancel 1 --leg OUT \(longTimeout)", status: 1)
             try await system.command("trip cancel 1 --dry-run")
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
-            for _ in 1...2 { try await system.command("trip cancel 1 \(patient)") }
+            for _ in 1...2 { try await system.command("trip cancel 1 \(longTimeout)") }
             #expect(try await confirmed(\.requestID, in: system) == ["a2"])
         }
     }
@@ -99,7 +99,7 @@ struct TripCommandTests {
             #expect(try await system.command(exchange).contains("Nothing to do"))
             #expect(try await confirmed(\.flightID, in: system) == ["BACK", "BACK", "DEAR", "DEAR"])
 
-            let old = try await system.command("status a2 \(patient)", status: 1)
+            let old = try await system.command("status a2 \(longTimeout)", status: 1)
             #expect(old.contains("exchanged for a new booking") && old.contains(/Group +family/), "\(old)")
             let successor = try #require(old.firstMatch(of: /Replaced by +(\S+)/)?.1)
             #expect(try await system.command("status \(successor)").contains(/Replaces +a2/))
@@ -113,23 +113,23 @@ struct TripCommandTests {
     @Test("a single command warns if it splits a trip or cancels a flown leg, and asks on a terminal only")
     func singleCommands() async throws {
         try await withFamily { system in
-            let move = "change a1 --flight DEAR \(patient)"
+            let move = "change a1 --flight DEAR \(longTimeout)"
             let asked = try await system.onTerminal(move, typing: "n\n", status: 1)
             #expect(asked.contains("Eva (2)") && asked.contains("trip move 1 --leg OUT --to DEAR"), "\(asked)")
             #expect(try await system.command(move).contains("Warning: Other bookings keep the flight OUT"))
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
             for line in ["cancel a2", "cancel family --group"] {
-                let shown = try await system.onTerminal("\(line) \(patient)", typing: "n\n", status: 1)
+                let shown = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
                 #expect(shown.contains("has departed (OUT)") && shown.contains("bookings trip cancel 2"), "\(shown)")
             }
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
 
             // A login with the permissions of 0.5.
-            let rights =
+            let permissions =
                 #"{"exchange": "bookings", "write": "^(booking\\..*|query\\.(booking|flight))$", "read": ".*"}"#
-            try await system.broker("PUT", "topic-permissions/\(system.name)/guest", rights)
+            try await system.broker("PUT", "topic-permissions/\(system.name)/guest", permissions)
             try await system.command("trip show family", status: 69)
-            let done = try await system.onTerminal("cancel b2 \(patient)", typing: "n\n")
+            let done = try await system.onTerminal("cancel b2 \(longTimeout)", typing: "n\n")
             #expect(done.contains("is cancelled") && !done.contains("Warning"), "\(done)")
         }
     }

@@ -44,8 +44,8 @@ struct LedgerExportTests {
             #expect(try await system.command("sales --timeout 2 --output", file, status: 2).contains("not written"))
             #expect(!FileManager.default.fileExists(atPath: file))
             async let revenue = page(system, "/revenue")
-            for answer in try await [page(system, "/ledger?file=csv"), revenue] {
-                #expect(answer.status == 503 && answer.body.contains("booking-intake does not reply"))
+            for response in try await [page(system, "/ledger?file=csv"), revenue] {
+                #expect(response.status == 503 && response.body.contains("booking-intake does not reply"))
             }
             #expect(try await page(system, "/").body.contains("/ledger?time=month&amp;file=xlsx"))
         }

@@ -8,7 +8,7 @@ import Testing
 @Suite("Rebuild of the statistics", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct RebuildTests {
     @Test("starts when Redis is empty, is shown in reports, and restores exact statistics while new bookings come in")
-    func wiped() async throws {
+    func emptyRedis() async throws {
         try await TestSystem.with(hasBrokerUsers: true) { system in
             try await system.load("a", 600)
             try await system.waitUntilSettled(600)
@@ -92,7 +92,7 @@ struct RebuildTests {
     }
 
     @Test("is not started by new settings for candies, which leave counted candies alone")
-    func otherCandies() async throws {
+    func newCandySettings() async throws {
         try await TestSystem.with { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
@@ -113,7 +113,7 @@ struct RebuildTests {
     }
 
     @Test("starts with a new REPORT_TIME_ZONE, and a replica with the old one stops counting")
-    func otherTimeZone() async throws {
+    func newTimeZone() async throws {
         try await TestSystem.with(environment: ["REPORT_TIME_ZONE": "Pacific/Kiritimati"]) { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
@@ -173,7 +173,7 @@ struct RebuildTests {
 
     @Test(
         "keeps rejections for unknown destinations, but not their names")
-    func inventedDestinations() async throws {
+    func unknownDestinations() async throws {
         try await TestSystem.with { system in
             try await system.load("a", 50)
             let requests = (0..<60).map { number in
@@ -224,7 +224,7 @@ struct RebuildTests {
     }
 
     @Test("refuses wrong settings of the subcommands with status 78")
-    func wrongSettings() async throws {
+    func invalidSettings() async throws {
         let binary = TestEnvironment.binaries + "/stats"
         for command in ["verify", "rebuild"] {
             let done = try await run(binary, [command], environment: ["REDIS_URL": "http://nowhere"])

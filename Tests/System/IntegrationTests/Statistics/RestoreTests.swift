@@ -12,8 +12,8 @@ import Testing
 struct RestoreTests {
     @Test("statistics and candies are exact again after Redis starts with an old copy of its data")
     func oldRedis() async throws {
-        try await PrivateServers.with("restore", only: "redis") { own in
-            try await TestSystem.with(servers: own.servers) { system in
+        try await PrivateServers.with("restore", only: "redis") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers) { system in
                 try await system.load("a", 300, isMixed: false)
                 try await system.waitUntilSettled(300)
                 try await system.expectExactFigures()
@@ -31,10 +31,10 @@ struct RestoreTests {
                 try await system.load("c", 300, isMixed: false)
                 try await system.waitUntilSettled(900)
                 try await system.expectExactFigures()
-                try await own.act("kill", "redis")
+                try await privateServers.act("kill", "redis")
                 try await run("/bin/rm", ["-r", data + "/appendonlydir"])
                 try await run("/bin/mv", [data + "/copy", data + "/appendonlydir"])
-                try await own.act("start", "redis")
+                try await privateServers.act("start", "redis")
                 #expect(try await system.report().bookingsConfirmed < 900)
                 try await system.load("d", 100, isMixed: false)
                 try await system.waitUntilSettled(1000)

@@ -29,7 +29,7 @@ struct ExtremeMessage {
 
     /// The body with the ids of a dead letter in place of the placeholders.
     func body(about letter: [String: Any]) -> String {
-        ExtremeMessages.letterFields.reduce(body) { body, field in
+        ExtremeMessages.deadLetterFields.reduce(body) { body, field in
             body.replacingOccurrences(
                 of: ExtremeMessages.placeholder(for: field), with: "\(letter[field == "ids" ? "id" : field] ?? "")")
         }
@@ -62,14 +62,16 @@ struct ExtremeMessages {
         ]
     }()
 
-    private static let mark = "the extreme value"
+    private static let valueMarker = "the extreme value"
     /// Stands for the serial number in a template.
-    private static let serialMark = 7_654_321
+    private static let serialMarker = 7_654_321
     /// The fields that name a dead letter, or something that dead-letter has made.
-    static let letterFields = ["id", "ids", "reason", "group", "replay", "action"]
+    static let deadLetterFields = ["id", "ids", "reason", "group", "replay", "action"]
 
-    /// A well-formed id that stands for the value of one of ``letterFields``.
-    static func placeholder(for field: String) -> String { "abcdefabcdefabc\(letterFields.firstIndex(of: field) ?? 0)" }
+    /// A well-formed id that stands for the value of one of ``deadLetterFields``.
+    static func placeholder(for field: String) -> String {
+        "abcdefabcdefabc\(deadLetterFields.firstIndex(of: field) ?? 0)"
+    }
 
     init(seed: UInt64) { random = SeededGenerator(seed: seed) }
 
@@ -99,14 +101,14 @@ struct ExtremeMessages {
         }
         let firstRandom = templates.count
         for _ in fields {
-            let several = fields.filter { _ in random.happens(40) }.map { ($0, Self.mark as Any) }
+            let several = fields.filter { _ in random.happens(40) }.map { ($0, Self.valueMarker as Any) }
             templates.append((random.one(of: examples) ?? first).merging(several) { $1 })
         }
         return try templates.enumerated().flatMap { index, template in
             let text = String(
                 decoding: try JSONSerialization.data(withJSONObject: template, options: .sortedKeys), as: UTF8.self)
-            let parts = text.components(separatedBy: "\"\(Self.mark)\"")
-                .map { $0.components(separatedBy: "\(Self.serialMark)") }
+            let parts = text.components(separatedBy: "\"\(Self.valueMarker)\"")
+                .map { $0.components(separatedBy: "\(Self.serialMarker)") }
             return (parts.count > 1 ? Self.values : [""]).map { value in
                 serial += 1
                 let body = parts.map { $0.joined(separator: "\(serial)") }.joined(separator: value)
@@ -124,16 +126,16 @@ struct ExtremeMessages {
             // The example's values would cause refusals, whatever the extreme value in another field.
             case ("expected_total", _): copy[field] = nil
             case ("arrives_at", _) where key == "flight.schedule": copy[field] = nil
-            case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMark
-            case _ where key.hasPrefix("dead-letter.") && letterFields.contains(field):
+            case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMarker
+            case _ where key.hasPrefix("dead-letter.") && deadLetterFields.contains(field):
                 copy[field] = value is String ? placeholder(for: field) as Any : [placeholder(for: field)]
             case (_, let text as String):
                 let isID =
                     field.hasSuffix("_id") || ["email", "move_to", "replaces"].contains(field)
                     || key == "destination.set"
-                if isID { copy[field] = "\(serialMark)-\(text.trimmingCharacters(in: .whitespaces))" }
+                if isID { copy[field] = "\(serialMarker)-\(text.trimmingCharacters(in: .whitespaces))" }
             case (_, let ids as [String]) where ["request_ids", "move_to"].contains(field):
-                copy[field] = ids.map { "\(serialMark)-\($0)" }
+                copy[field] = ids.map { "\(serialMarker)-\($0)" }
             case (_, let object as [String: Any]): copy[field] = withMarkedIDs(object, key: key)
             case (_, let list as [[String: Any]]): copy[field] = list.map { withMarkedIDs($0, key: key) }
             default: break
@@ -144,7 +146,7 @@ struct ExtremeMessages {
 
     /// Copies of a value with the mark in its place, and in the place of each value within it.
     private static func marked(_ value: Any) -> [Any] {
-        var copies: [Any] = [mark]
+        var copies: [Any] = [valueMarker]
         if let object = value as? [String: Any] {
             for (name, member) in object.sorted(by: { $0.key < $1.key }) {
                 copies += marked(member).map { object.merging([name: $0]) { $1 } }

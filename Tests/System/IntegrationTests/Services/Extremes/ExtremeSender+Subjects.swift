@@ -72,7 +72,7 @@ extension ExtremeSender {
     /// Creates a dead letter for each message, in a group of its own and in the state that the command needs. Messages
     /// that change no letter share one.
     /// - Returns: the bodies, with the ids of these letters and of their groups, replays and actions.
-    func createLetters(for messages: [ExtremeMessage], of route: Route) async throws -> [String] {
+    func createDeadLetters(for messages: [ExtremeMessage], of route: Route) async throws -> [String] {
         let isShared = route.kind == .query || route.key == RoutingKey.customerForgotten
         let reasons = messages.prefix(isShared ? 1 : .max).map { "reason_\($0.serial)" }
         var raw = try RawChannel(system.amqpURL)

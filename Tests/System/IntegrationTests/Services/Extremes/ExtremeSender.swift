@@ -35,19 +35,19 @@ struct ExtremeSender {
         try raw.listen("replies")
         var replies = [[String: Any]](repeating: [:], count: bodies.count)
         for start in stride(from: 0, to: bodies.count, by: 16) {
-            var open = Dictionary(
+            var outstanding = Dictionary(
                 uniqueKeysWithValues: bodies.indices[start...].prefix(16).map { (UUID().uuidString, $0) })
-            for (id, index) in open {
+            for (id, index) in outstanding {
                 try raw.publish(Array(bodies[index].utf8), key: key, replyTo: "replies", correlationID: id)
             }
             let end = ContinuousClock.now + .hang
-            while !open.isEmpty {
-                for reply in try raw.take(open.count, within: 0.2).map(\.message) {
-                    guard let index = open.removeValue(forKey: reply.correlationID ?? "") else { continue }
+            while !outstanding.isEmpty {
+                for reply in try raw.take(outstanding.count, within: 0.2).map(\.message) {
+                    guard let index = outstanding.removeValue(forKey: reply.correlationID ?? "") else { continue }
                     replies[index] = try JSONSerialization.jsonObject(with: Data(reply.body)) as? [String: Any] ?? [:]
                 }
                 try requireRunning(while: "handling \(key)")
-                try #require(.now < end, "no reply to \(key): \(open.values.map { bodies[$0].prefix(300) })")
+                try #require(.now < end, "no reply to \(key): \(outstanding.values.map { bodies[$0].prefix(300) })")
                 await Task.yield()
             }
         }
@@ -59,18 +59,18 @@ struct ExtremeSender {
     func send(_ key: String, _ bodies: [String]) async throws {
         let route = try #require(RouteTable.all.first { $0.key == key })
         // Few at a time where waiting messages expire.
-        let size = route.isAboutLetters ? 50 : max(1, bodies.count)
+        let size = route.isAboutDeadLetters ? 50 : max(1, bodies.count)
         for start in stride(from: 0, to: bodies.count, by: size) {
             let messages = bodies[start...].prefix(size).map { body in
                 route.kind == .event
                     ? ClientMessage(RoutingKey.bundled(key), Array(body.utf8), to: Exchange.eventBundles)
                     : ClientMessage(key, Array(body.utf8))
             }
-            var goals: [String: Int] = [:]
-            for queue in route.queues { goals[queue] = try await handled(queue) + messages.count }
+            var targets: [String: Int] = [:]
+            for queue in route.queues { targets[queue] = try await handled(queue) + messages.count }
             try await system.client.publish(messages, timeout: .hang)
-            for (queue, goal) in goals {
-                try await wait("\(key) is handled in \(queue)") { try await handled(queue) >= goal }
+            for (queue, target) in targets {
+                try await wait("\(key) is handled in \(queue)") { try await handled(queue) >= target }
             }
         }
         // booking-intake stores some commands when it consumes them, and executes them later.
@@ -86,8 +86,8 @@ struct ExtremeSender {
 }
 
 extension Route {
-    var isAboutLetters: Bool { queues == [QueueName.letterOperations] }
+    var isAboutDeadLetters: Bool { queues == [QueueName.letterOperations] }
 
     /// Whether booking-intake handles the route, or has the data for the reply.
-    var needsIntake: Bool { kind == .query ? !isAboutLetters : queues.contains { $0.hasPrefix("booking-intake.") } }
+    var needsIntake: Bool { kind == .query ? !isAboutDeadLetters : queues.contains { $0.hasPrefix("booking-intake.") } }
 }

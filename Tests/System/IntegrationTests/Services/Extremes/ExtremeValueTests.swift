@@ -22,8 +22,8 @@ struct ExtremeValueTests {
             // First the routes that search the dead letters, of which the others make thousands. booking-intake starts
             // last, because its checkpoints would reset the statistics of bookings that it doesn't know. The reverse
             // order puts the parts of a rebuild before the extreme checkpoints, for the same reason.
-            let others = routes.filter { !$0.isAboutLetters && !$0.needsIntake }
-            for route in routes.filter(\.isAboutLetters) + others.reversed() {
+            let others = routes.filter { !$0.isAboutDeadLetters && !$0.needsIntake }
+            for route in routes.filter(\.isAboutDeadLetters) + others.reversed() {
                 try await check(route, messages.messages(for: route.key), system)
             }
             try system.start("booking-intake")
@@ -71,7 +71,7 @@ struct ExtremeValueTests {
     /// Returns the bodies of valid messages, after it has created what they refer to.
     private func prepare(_ messages: [ExtremeMessage], _ route: Route, _ sender: ExtremeSender) async throws -> [String]
     {
-        if route.isAboutLetters { return try await sender.createLetters(for: messages, of: route) }
+        if route.isAboutDeadLetters { return try await sender.createDeadLetters(for: messages, of: route) }
         if route.needsIntake { return try await sender.createBookings(for: messages, of: route.key) }
         if route.key.hasPrefix("candy.") { try await sender.countBookings(of: messages) }
         let generation = try await sender.generation()
@@ -83,17 +83,17 @@ struct ExtremeValueTests {
     }
 
     @Test("a query is dropped once it has come back three times", arguments: [2, 3])
-    func returnedQuery(returns: Int) async throws {
+    func requeuedQuery(requeues: Int) async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
             await system.endServices()
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("replies")
             try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "returned")
-            for _ in 1...returns {
-                var victim = try RawChannel(system.amqpURL)
-                try victim.consume(QueueName.intakeQueries)
-                try victim.holdNext()
-                victim.close()
+            for _ in 1...requeues {
+                var consumer = try RawChannel(system.amqpURL)
+                try consumer.consume(QueueName.intakeQueries)
+                try consumer.holdNext()
+                consumer.close()
             }
             let intake = try system.start("booking-intake")
             try await eventually("the query is consumed") {
@@ -102,7 +102,7 @@ struct ExtremeValueTests {
             }
             // Replies leave in order.
             try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "new")
-            #expect(try raw.take(1).map(\.message.correlationID) == [returns < 3 ? "returned" : "new"])
+            #expect(try raw.take(1).map(\.message.correlationID) == [requeues < 3 ? "returned" : "new"])
         }
     }
 }

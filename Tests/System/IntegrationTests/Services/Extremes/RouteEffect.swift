@@ -16,7 +16,7 @@ enum RouteEffect {
     /// Nil for routes whose effect is told by their reply.
     /// - Throws: for a route that is missing here.
     static func of(_ route: Route) throws -> RouteEffect? {
-        if route.kind == .query || route.isAboutLetters { return nil }
+        if route.kind == .query || route.isAboutDeadLetters { return nil }
         return switch route.key {
         case "booking.request", "booking.group", "booking.record", "booking.priced":
             .rows("bookings WHERE status = 'confirmed'")

@@ -5,15 +5,15 @@ import Foundation
 import Testing
 
 @Suite("Services in a euro installation", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct WrongCurrencyTests {
+struct EuroInstallationTests {
     private static let euro = ["CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"]
     private static let services = ["pricing", "candy-accounting", "stats"]
 
     /// Books a child on a flight from Tenerife to Madrid.
     private func sell(_ system: TestSystem) async throws -> SampleRequest {
-        for (place, zone) in [("Tenerife", "Atlantic/Canary"), ("Madrid", "Europe/Madrid")] {
+        for (airport, zone) in [("Tenerife", "Atlantic/Canary"), ("Madrid", "Europe/Madrid")] {
             let body = """
-                {"destination": "\(place)", "base_fare": 8000, "tax": 990, "pet_tax": 0, "time_zone": "\(zone)"}
+                {"destination": "\(airport)", "base_fare": 8000, "tax": 990, "pet_tax": 0, "time_zone": "\(zone)"}
                 """
             #expect(try await system.ask("destination.set", body).ok)
         }
@@ -69,7 +69,7 @@ struct WrongCurrencyTests {
     }
 
     @Test("report a wrong CURRENCY, relabel nothing and lose nothing")
-    func wrongSetting() async throws {
+    func currencyMismatch() async throws {
         try await TestSystem.with(environment: Self.euro) { system in
             for service in Self.services { try system.crash(service, environment: ["CURRENCY": "COP"]) }
             try await system.ready()

@@ -9,10 +9,10 @@ import Testing
 @Suite(
     "Erasure from all stores", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
     .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
-struct WholeErasureTests {
+struct FullErasureTests {
     private let address = "ana+viajes@example.com"
     /// Her name, her addresses and her comment. The booking `luis` has had her address by mistake.
-    private let secrets = ["Quiroga", "ana+viajes@", "tpyo@", "maleta"]
+    private let personalData = ["Quiroga", "ana+viajes@", "tpyo@", "maleta"]
     private let others = ["julia+ana+viajes@example.net", "luis@example.com", "namesake@example.com"]
 
     private struct Action: Decodable { let letters: Int }
@@ -25,13 +25,13 @@ struct WholeErasureTests {
         defer { accepting.stop() }
         let settings = ["SMTP_URL": "smtp://127.0.0.1:\(refusing.port)", "MAIL_FROM": "bookings@example.com"]
         try await TestSystem.with(environment: settings, isLong: true) { system in
-            try await plantBookings(system)
-            let letters = try await plantLetters(system)
+            try await createBookings(system)
+            let letters = try await createDeadLetters(system)
             try await eventually("mails wait") { system.replicas(of: "notifier")[0].logged.contains("451") }
             system.replicas(of: "pricing")[0].signal(SIGTERM)
             await system.replicas(of: "pricing")[0].end()
-            try await plantPending(system)
-            for secret in secrets { #expect(try await tables(with: secret, system) > 0, "\(secret)") }
+            try await createPending(system)
+            for fragment in personalData { #expect(try await tables(with: fragment, system) > 0, "\(fragment)") }
 
             let preview = try await system.command("forget \(address) --preview")
             #expect(
@@ -67,7 +67,7 @@ struct WholeErasureTests {
         #expect(try await system.ask("booking.change", #"{"request_id": "\#(id)", \#(fields)}"#).ok)
     }
 
-    private func plantBookings(_ system: TestSystem) async throws {
+    private func createBookings(_ system: TestSystem) async throws {
         let flight =
             #"{"flight_id": "F1", "destination": "San Andrés", "departs_at": "2100-01-01T00:00:00Z", "seats": 9}"#
         #expect(try await system.ask("flight.schedule", flight).ok)
@@ -85,7 +85,7 @@ struct WholeErasureTests {
     }
 
     /// A pending booking of hers, and a change to her address that waits for another one.
-    private func plantPending(_ system: TestSystem) async throws {
+    private func createPending(_ system: TestSystem) async throws {
         let change = #"{"request_id": "waiting", "email": "\#(address)"}"#
         let messages = [
             ClientMessage("booking.request", request("pending", address).body),
@@ -100,7 +100,7 @@ struct WholeErasureTests {
     }
 
     /// - Returns: the ids of those that have her address, or are about one of her bookings.
-    private func plantLetters(_ system: TestSystem) async throws -> [String] {
+    private func createDeadLetters(_ system: TestSystem) async throws -> [String] {
         let text = #"{"email": "\#(address)"}"#
         let gzip = try await run("/bin/sh", ["-c", #"printf %s "$0" | gzip | base64 -w0"#, text]).output
         let texts = [
@@ -186,9 +186,9 @@ struct WholeErasureTests {
             try await system.stored(
                 "WITH b AS (DELETE FROM bookings WHERE \(namesakes) RETURNING 1) SELECT count(*) FROM b") == 2)
         #expect(try await system.stored("DELETE FROM customers WHERE email LIKE 'julia%' RETURNING points") == 534)
-        for secret in secrets {
-            #expect(try await tables(with: secret, system) == 0, "\(secret)")
-            #expect(!(keys + values).lowercased().contains(secret.lowercased()), "\(secret)")
+        for fragment in personalData {
+            #expect(try await tables(with: fragment, system) == 0, "\(fragment)")
+            #expect(!(keys + values).lowercased().contains(fragment.lowercased()), "\(fragment)")
         }
     }
 

@@ -4,7 +4,7 @@ import Testing
 
 @Suite(
     "The currency and the time zones in bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct LocalUnitsCommandTests {
+struct CurrencyAndZoneCommandTests {
     /// Runs `bookings` without the settings of the services.
     @discardableResult
     private func bookings(_ line: String, on system: TestSystem, zone: String = "", status: Int32 = 0) async throws
@@ -26,8 +26,8 @@ struct LocalUnitsCommandTests {
                 #expect(parts.allSatisfy(text.contains), "\(line): \(text)")
                 #expect(status != 0 || !text.contains("$") && !text.contains("UTC−5"), "\(line): \(text)")
             }
-            for place in ["Tenerife", "Madrid"] {
-                try await expect("destination set \(place) --base-fare 89,90€ --tax 10 --pet-tax 30", "EUR 89.90")
+            for airport in ["Tenerife", "Madrid"] {
+                try await expect("destination set \(airport) --base-fare 89,90€ --tax 10 --pet-tax 30", "EUR 89.90")
             }
             try await expect("destination set Tenerife --time-zone Atlantic/Canary", "Atlantic/Canary")
             try await expect("destination set Tenerife --time-zone Canary", status: 64, "Europe/Madrid")
@@ -55,7 +55,7 @@ struct LocalUnitsCommandTests {
     }
 
     @Test("a place without a zone is named, and so are the flights whose local times a new zone changes")
-    func placesWithoutZones() async throws {
+    func airportsWithoutZones() async throws {
         try await TestSystem.with(["booking-intake"], environment: ["REPORT_TIME_ZONE": "Europe/Madrid"]) { system in
             func output(_ line: String) async throws -> String { try await bookings(line, on: system) }
             let amounts = "--base-fare 90 --tax 10 --pet-tax 30"

@@ -4,9 +4,9 @@ import Foundation
 import Testing
 
 @Suite("Slips at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct ClerkQuestionTests {
+struct ClerkPromptTests {
     /// Side queries get a tenth of it, so a slow machine loses no part of the output.
-    private let patient = "--timeout \(10 * hangSeconds)"
+    private let longTimeout = "--timeout \(10 * hangSeconds)"
 
     @Test("a departure is local, can be changed alone, and is asked about if it is past")
     func departure() async throws {
@@ -17,7 +17,7 @@ struct ClerkQuestionTests {
             #expect(try await system.command("flight list").contains("2099-12-31 21:00 UTC−5"))
             try await system.command(
                 "request --name Ana --age 30 --email a@example.com --destination Cali --flight AV1")
-            let late = try await system.command("flight schedule AV1 --departs 2099-12-31T23:00 \(patient)")
+            let late = try await system.command("flight schedule AV1 --departs 2099-12-31T23:00 \(longTimeout)")
             #expect(late.contains("9 seats") && late.contains("31 December 2099, 23:00 UTC−5"), "\(late)")
             #expect(late.contains("1 passenger will get a mail"), "\(late)")
             #expect(try await system.command("flight schedule AV1 --seats 5").contains("Nobody gets a mail"))
@@ -48,7 +48,7 @@ struct ClerkQuestionTests {
     @Test("a destination that looks like another is asked about, or suggested")
     func destination() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            let amounts = "--base-fare 1000 --tax 10 --pet-tax 1 \(patient)"
+            let amounts = "--base-fare 1000 --tax 10 --pet-tax 1 \(longTimeout)"
             let asked = try await system.onTerminal("destination set cali \(amounts)", typing: "n\n", status: 1)
             #expect(asked.contains(#"looks like "Cali""#), "\(asked)")
             for line in [
@@ -56,7 +56,8 @@ struct ClerkQuestionTests {
                 "request --name Ana --age 30 --email a@example.com --destination cali",
                 "flight schedule AV1 --destination cali --seats 1 --departs 2099-01-01T10:00",
             ] {
-                #expect(try await system.command("\(line) \(patient)", status: 1).contains(#"Did you mean "Cali"?"#))
+                #expect(
+                    try await system.command("\(line) \(longTimeout)", status: 1).contains(#"Did you mean "Cali"?"#))
             }
             try await system.command("destination set cali --tax 5", status: 64)
             try await system.command("destination set Cali --base-fare 210000")
@@ -68,20 +69,20 @@ struct ClerkQuestionTests {
     }
 
     @Test("an id that is another booking's number is asked about, and the passenger is named")
-    func number() async throws {
+    func ambiguousNumber() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let trip = "--age 30 --email a@example.com --destination Cali"
             try await system.command("request --id pedro --name Pedro \(trip)")
-            #expect(try await system.command("status 1 \(patient)").contains("Pedro"))
+            #expect(try await system.command("status 1 \(longTimeout)").contains("Pedro"))
             try await system.command("request --id 1 --name Sara \(trip)")
-            let status = try await system.command("status 1 \(patient)")
+            let status = try await system.command("status 1 \(longTimeout)")
             #expect(status.contains("Sara, 30 years") && status.contains("1 of Pedro, add --by number"), "\(status)")
-            let asked = try await system.onTerminal("cancel 1 \(patient)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("Booking 1 of Pedro has the id pedro"), "\(asked)")
             #expect(asked.contains("Cancel booking 2 of Sara? [y/N]"), "\(asked)")
-            let changed = try await system.command("change 1 --name Sarah \(patient)")
+            let changed = try await system.command("change 1 --name Sarah \(longTimeout)")
             #expect(changed.contains("Warning") && changed.contains("Name: Sara → Sarah"), "\(changed)")
-            let cancelled = try await system.onTerminal("cancel 1 \(patient)", typing: "y\n")
+            let cancelled = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "y\n")
             #expect(cancelled.contains("Booking 2 of Sarah is cancelled."), "\(cancelled)")
             try await system.command("status pedro")
 

@@ -7,7 +7,7 @@ import Testing
 
 /// Bookings of another system (`booking.record`), and the forecasts that rest on them.
 @Suite("History", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct HistoryTests {
+struct BackfillTests {
     private func record(_ id: String, on day: Day, age: Int = 40, email: String = "old@example.com") -> BookingRecord {
         BookingRecord(
             request: BookingRequest(
@@ -24,7 +24,7 @@ struct HistoryTests {
     }
 
     @Test("a record counts once, on its day, without points or mails, and can be cancelled")
-    func once() async throws {
+    func recordCountsOnce() async throws {
         try await TestSystem.with { system in
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("outcomes", to: "booking_notifications")
@@ -68,9 +68,9 @@ struct HistoryTests {
             let empty = try await system.ask(ForecastQuery(days: 7))
             #expect((empty.historyDays, empty.bookings.high, empty.destinations.count) == (0, 0, 0))
             // Ever more bookings a day for 120 days, the latest first, and again after an interruption.
-            let records = (1...120).flatMap { (ago: Int) -> [BookingRecord] in
-                (0..<(120 - ago) / 10 + 1).map {
-                    record("h-\(ago)-\($0)", on: today.advanced(by: -ago), email: "c\(ago)@example.com")
+            let records = (1...120).flatMap { (daysAgo: Int) -> [BookingRecord] in
+                (0..<(120 - daysAgo) / 10 + 1).map {
+                    record("h-\(daysAgo)-\($0)", on: today.advanced(by: -daysAgo), email: "c\(daysAgo)@example.com")
                 }
             }
             try await publish(Array(records.prefix(300)), system)
@@ -87,7 +87,7 @@ struct HistoryTests {
             let price = forecast.collected.expected / forecast.bookings.expected
             #expect((9_450_000.0...9_550_000.0).contains(price))
             #expect(forecast.destinations.map(\.destination) == ["Barranquilla"])
-            #expect(forecast.destinations[0].before == records.count { ago($0) <= 28 })
+            #expect(forecast.destinations[0].before == records.count { daysAgo($0) <= 28 })
             let advice = try await system.ask(AdviceQuery())
             #expect(advice.fares.map(\.advice) == [.raise])
             // Checkpoints count the records by their arrival.
@@ -100,14 +100,14 @@ struct HistoryTests {
         }
     }
 
-    private func ago(_ record: BookingRecord) -> Int {
+    private func daysAgo(_ record: BookingRecord) -> Int {
         Int(record.request.requestID.split(separator: "-")[1]) ?? 0
     }
 }
 
 extension TestSystem {
-    fileprivate func ask<Question: Answerable>(_ question: Question) async throws -> Question.Reply {
+    fileprivate func ask<Query: Answerable>(_ query: Query) async throws -> Query.Reply {
         try await ask(
-            Question.routingKey, String(decoding: JSON.encode(question), as: UTF8.self), as: Question.Reply.self)
+            Query.routingKey, String(decoding: JSON.encode(query), as: UTF8.self), as: Query.Reply.self)
     }
 }

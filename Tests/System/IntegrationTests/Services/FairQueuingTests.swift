@@ -5,7 +5,7 @@ import Glibc
 import Testing
 
 @Suite("A crawler's searches", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
-struct QueryTurnTests {
+struct FairQueuingTests {
     private static let backlog = 600
 
     /// Queues a crawler's searches and then a customer's search, while booking-intake stands still.
@@ -34,7 +34,7 @@ struct QueryTurnTests {
     }
 
     @Test("do not delay another publisher's search until they are all answered")
-    func turns() async throws {
+    func otherPublisher() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             var raw = try await queueSearches(system)
             var earlier = 0

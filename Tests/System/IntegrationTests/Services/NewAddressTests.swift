@@ -25,7 +25,7 @@ struct NewAddressTests {
     }
 
     @Test("are told of no points, which stay with the first address", .enabled(if: MailServer.isInstalled))
-    func points() async throws {
+    func loyaltyPoints() async throws {
         let server = try MailServer()
         defer { server.stop() }
         let settings = [
