@@ -5,10 +5,10 @@ import CarameloSupport
 import Testing
 
 extension AftersalesTests {
-    @Test("a flight is not kept locked while its passengers are waited for: their cancellations need it")
+    @Test("a command releases the flight's lock while it waits for a passenger's lock, as cancellations need both")
     func lockOrder() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            /// Books, and locks a row of that passenger, as a cancellation does first.
+            /// Books a passenger and locks their row in `table`, as a cancellation does before it locks the flight.
             func lockNewPassenger(in table: String) async throws -> PostgresConnection {
                 var request = request(on: "F1")
                 request.email = request.id.lowercased() + "@example.com"

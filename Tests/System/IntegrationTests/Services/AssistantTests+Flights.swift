@@ -5,7 +5,7 @@ import Foundation
 import Testing
 
 extension AssistantTests {
-    @Test("finds flights with its own broker user, and says so if that user may not")
+    @Test("finds flights with its own broker user, and reports a missing permission")
     func flights() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "assistant"], hasBrokerUsers: true) { system in
             let flight =
@@ -15,7 +15,7 @@ extension AssistantTests {
             #expect(next.text.contains("F7") && next.text.contains("31 December 2089 at 21:00"), "\(next)")
             #expect(try await ask(system, "¿Hay vuelos a Cali el 31 de diciembre de 2089?").text.contains("F7"))
 
-            // Up to 0.3 the user had no right to query.flights.
+            // The permissions of release 0.3 do not include `query.flights`.
             let permissions = #"{"exchange": "bookings", "write": "^query\\.(destinations|quote)$", "read": ".*"}"#
             _ = try await system.broker("PUT", "topic-permissions/\(system.name)/assistant-\(system.name)", permissions)
             for replica in system.replicas(of: "assistant") {
@@ -30,7 +30,7 @@ extension AssistantTests {
         }
     }
 
-    @Test("lets a number choose a suggestion in a conversation")
+    @Test("accepts the number of a suggestion in a conversation")
     func conversation() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "assistant"]) { system in
             let lines = ["How much is a hotel in Cali?", "7", "1", "and with a dog?"]

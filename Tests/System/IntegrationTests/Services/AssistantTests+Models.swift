@@ -5,7 +5,7 @@ import Foundation
 import Testing
 
 extension AssistantTests {
-    /// How each model's answer must end: its own wording, or that of the rules.
+    /// The fake server's models, each with the expected author of the reply: the model or the rules.
     private static let models: KeyValuePairs = [
         "right": "model", "particular": "model", "figures": "rules", "prose": "rules", "inventor": "rules",
         "cut off": "rules", "unknown tool": "rules", "many": "rules", "liar": "rules", "liar in words": "rules",
@@ -13,13 +13,13 @@ extension AssistantTests {
         "garbage": "rules", "slow": "rules",
     ]
 
-    @Test("takes no figure from a model, and goes on without it")
+    @Test("takes no numbers from a language model, and falls back to the rules if the model fails")
     func models() async throws {
-        // Its errors are left out: a model that is too slow for the assistant finds its connection closed, and says so.
+        // The server's standard error is ignored, because a slow model logs an error when the assistant disconnects.
         let (_, input, output) = try ChildProgram.withPipes([
             "/usr/bin/python3", projectFile("Tests/Fakes/ChatServer/server.py").path,
         ])
-        // It ends with its input.
+        // The server exits when its standard input is closed.
         defer { try? input.close() }
         let line = try #require(String(data: output.availableData, encoding: .utf8))
         let port = line.trimmingCharacters(in: .whitespacesAndNewlines)
@@ -38,7 +38,7 @@ extension AssistantTests {
                 assistant.signal(SIGTERM)
                 await assistant.end()
             }
-            // Neither a wrong key nor a server that is away ends the answers.
+            // The assistant still replies if the API key is wrong or the server is unreachable.
             for url in ["http://127.0.0.1:\(port)/v1", "http://127.0.0.1:1/v1"] {
                 let assistant = try system.start("assistant", environment: ["LLM_URL": url, "LLM_MODEL": "right"])
                 try await system.ready()

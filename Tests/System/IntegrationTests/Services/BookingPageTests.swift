@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("The page of a booking", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The booking page", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BookingPageTests {
     private static let token = "the token of these tests"
     private let login = ["Authorization": "Bearer \(Self.token)", "Accept-Language": "en"]
@@ -31,7 +31,7 @@ struct BookingPageTests {
     }
 
     @Test(
-        "is found, tells its story, and sends its confirmation again",
+        "is found by a search, shows the booking's history, and resends the confirmation",
         .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
     func historyAndResend() async throws {
         let server = try MailServer("{}")
@@ -94,7 +94,7 @@ struct BookingPageTests {
         }
     }
 
-    @Test("is searched in stretches, each of which says how far it has looked")
+    @Test("is found by a paged search that shows the last booking searched")
     func pagedSearch() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], environment: settings) { system in
             let stats = system.replicas(of: "stats")[0]
@@ -110,7 +110,7 @@ struct BookingPageTests {
         }
     }
 
-    @Test("lists the same group as the terminal, without a pending stranger whose name matches the group's id")
+    @Test("lists the same group as the CLI, without an unrelated pending passenger named like the group id")
     func passengerNamedLikeGroup() async throws {
         try await TestSystem.with(["booking-intake", "stats", "dead-letter"], environment: settings) { system in
             let request = "request --age 30 --email lara@example.com --destination Cali --no-wait"
@@ -133,7 +133,7 @@ struct BookingPageTests {
         }
     }
 
-    @Test("says for what a pending booking waits, and which parts get no reply")
+    @Test("shows what a pending booking is waiting for, and which services do not reply")
     func pending() async throws {
         try await TestSystem.with(["booking-intake", "stats"], environment: settings) { system in
             let stats = system.replicas(of: "stats")[0]

@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Broker users with the least permissions", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Least-privilege broker users", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BrokerUserTests {
     /// Forges a price of 1 for a pending booking.
     private func forgedPrice(of request: SampleRequest, _ system: TestSystem) async throws -> [UInt8] {
@@ -43,7 +43,7 @@ struct BrokerUserTests {
         }
     }
 
-    @Test("a question that its user may not ask fails at once, with the right that is missing")
+    @Test("a forbidden query fails at once, and the error names the missing permission")
     func forbiddenQuery() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             let client = BookingClient(addresses: try AMQPAddress.list(system.amqpURL(of: "upstream")), name: "shop")
@@ -91,18 +91,19 @@ struct BrokerUserTests {
             var upstream = try RawChannel(system.amqpURL(of: "upstream"))
             try upstream.publish(
                 price, key: "query.advice", headers: [header: .array([.text("booking.priced")])])
-            // This one would become a request if services checked only the binding.
+            // This message would be treated as a request if the services relied on the binding alone.
             var other = try RawChannel(system.amqpURL(of: "upstream"))
             try other.publish(
                 SampleRequest().body, key: "query.advice", headers: [header: .array([.text("booking.request")])])
-            // The price reaches no queue, because prices have an exchange without access for upstream systems.
+            // The price reaches no queue, because prices use an exchange that upstream systems can't publish to.
             try await eventually("there is a dead letter") { try await system.deadLetters().count == 1 }
             let letter = try await system.deadLetters()[0]
             #expect(letter["queue"] as? String == "booking-intake.requests")
             #expect(letter["reason"] as? String == "wrong_routing_key")
             #expect((letter["detail"] as? String)?.contains("'query.advice'") == true)
             #expect(try await system.bookings("status = 'pending'") == 1)
-            // Back in its queue it is refused again, and other messages are handled.
+            // A message that returns to its queue with the wrong original routing key is refused again, and other
+            // messages are still handled.
             var operators = try RawChannel(system.amqpURL)
             try operators.publish(
                 price, to: "", key: "booking-intake.priced",
@@ -113,7 +114,7 @@ struct BrokerUserTests {
         }
     }
 
-    @Test("a message that was redelivered too often passes the quarantine")
+    @Test("a message that was redelivered too often is processed in quarantine")
     func quarantine() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             _ = try await pending(system)
@@ -165,7 +166,7 @@ struct BrokerUserTests {
             let isHidden = !version.lexicographicallyPrecedes([4, 2, 7]) && version != [4, 3, 0]
             let pricing = try #require(system.replicas(of: "pricing").first)
             #expect(pricing.logged.contains("may not check some queues") == isHidden)
-            // A checkpoint needs a look at the queues of stats.
+            // To make a checkpoint, booking-intake must inspect the queues of stats.
             let intake = try #require(system.replicas(of: "booking-intake").first)
             try await eventually(isHidden ? "booking-intake warns" : "a checkpoint is made") {
                 if isHidden { return intake.logged.contains("reconciliation is paused") }
@@ -177,7 +178,7 @@ struct BrokerUserTests {
     }
 
     @Test(
-        "a service waits for missing queues and names them, if only the operator may declare them")
+        "a service logs missing queues and waits for them if only the operator may declare them")
     func missingQueue() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], hasBrokerUsers: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)

@@ -3,12 +3,12 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Slips at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Prompts and warnings in the CLI", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkPromptTests {
-    /// Side queries get a tenth of it, so a slow machine loses no part of the output.
+    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
     private let longTimeout = "--timeout \(10 * hangSeconds)"
 
-    @Test("a departure is local, can be changed alone, and is asked about if it is past")
+    @Test("a departure is in local time, can be changed alone, and needs confirmation if it is in the past")
     func departure() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.command("flight schedule AV1 --seats 9", status: 64)
@@ -45,7 +45,7 @@ struct ClerkPromptTests {
         }
     }
 
-    @Test("a destination that looks like another is asked about, or suggested")
+    @Test("a destination that resembles a stored destination causes a prompt or a suggestion")
     func destination() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let amounts = "--base-fare 1000 --tax 10 --pet-tax 1 \(longTimeout)"
@@ -68,7 +68,7 @@ struct ClerkPromptTests {
         }
     }
 
-    @Test("an id that is another booking's number is asked about, and the passenger is named")
+    @Test("an id that equals another booking's number causes a prompt that names both passengers")
     func ambiguousNumber() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let trip = "--age 30 --email a@example.com --destination Cali"
@@ -86,7 +86,7 @@ struct ClerkPromptTests {
             #expect(cancelled.contains("Booking 2 of Sarah is cancelled."), "\(cancelled)")
             try await system.command("status pedro")
 
-            // The command connects twice, and can read its URL only once.
+            // The command connects twice, but can read the URL from standard input only once.
             let piped = #"echo "$1" | AMQP_URL=nonsense "$0" cancel pedro --url -"#
             let done = try await run("/bin/sh", ["-c", piped, TestEnvironment.binaries + "/bookings", system.amqpURL])
             #expect(done.status == 0, "\(done.errors)")
@@ -94,7 +94,7 @@ struct ClerkPromptTests {
     }
 
     @Test(
-        "an unclear time and an unknown zone are refused without a broker",
+        "an ambiguous time and an unknown time zone are refused without contacting the broker",
         arguments: [
             ("Europe/Madrid", "03/04/2030 02:30", 1, "may be on"),
             ("Mars/Olympus", "2030-01-01 10:00", 78, "REPORT_TIME_ZONE"),

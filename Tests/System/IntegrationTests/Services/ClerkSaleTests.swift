@@ -5,11 +5,11 @@ import Testing
 
 @Suite("A clerk's sales at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkSaleTests {
-    /// Side queries get a tenth of it, so a slow machine loses no part of the output.
+    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
     private let longTimeout = "--timeout \(10 * hangSeconds)"
     private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7 \(longTimeout)" }
 
-    /// OUT has five seats, and BACK has three.
+    /// Runs `body` with two flights: OUT has five seats, and BACK has three.
     private func withFlights(_ body: (TestSystem) async throws -> Void) async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
             for values in [
@@ -22,7 +22,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("one command sells a family's return trip, all of it or nothing")
+    @Test("one command sells a family's return trip atomically")
     func returnTrip() async throws {
         try await withFlights { system in
             let sale = "\(family) --flight OUT --flight BACK --pet"
@@ -58,7 +58,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("a trip whose flights are out of order is named wherever it is shown")
+    @Test("a trip whose flights are out of order has a warning wherever it is shown")
     func outOfOrder() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --flight BACK --id f")
@@ -74,7 +74,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("in a script, digits are no number once any request id consists of digits")
+    @Test("in a script, digits are not read as a booking number once any request id is numeric")
     func numericIDs() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
@@ -88,7 +88,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("flight schedule keeps the spelling of an origin that stored flights have")
+    @Test("flight schedule keeps the spelling of an origin that stored flights use")
     func origin() async throws {
         try await withFlights { system in
             let values = "--destination Cali --seats 5 --departs 2099-12-09T10:00:00Z --json"
@@ -118,7 +118,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("every command takes a booking's number, except from a script with --json")
+    @Test("every command accepts a booking number, except in a script with --json")
     func numbers() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
@@ -138,7 +138,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("a script whose output is redirected is not asked about its trip")
+    @Test("a command whose output is redirected does not prompt")
     func redirectedOutput() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --flight BACK --id f")
@@ -151,7 +151,7 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("a local time waits longer than a tenth of the timeout for booking-intake")
+    @Test("a command with a local time waits for booking-intake for more than a tenth of the timeout")
     func restart() async throws {
         try await TestSystem.with(["pricing"]) { system in
             async let scheduled = system.command(

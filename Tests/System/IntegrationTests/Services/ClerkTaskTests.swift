@@ -6,11 +6,11 @@ import Testing
 
 @Suite("A clerk's tasks at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkTaskTests {
-    /// Side queries get a tenth of it, so a slow machine loses no part of the output.
+    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
     private let longTimeout = "--timeout \(10 * hangSeconds)"
     private let trip = "--age 30 --email marta@example.com --destination Cali"
 
-    @Test("a customer phones: she is found, and her booking has a story")
+    @Test("a customer is found, and the status shows her booking's history")
     func customer() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             try await system.command("flight schedule AV1 --destination Cali --seats 9 --departs 2099-12-31T21:00")
@@ -41,7 +41,7 @@ struct ClerkTaskTests {
         }
     }
 
-    @Test("a story says what a booking waits for, and names the parts that it can't have")
+    @Test("the status shows what a booking is waiting for, and which parts of its history are unavailable")
     func incompleteHistory() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
             try await system.command("request --id night --name Marta \(trip) --no-wait --publisher shop-7")
@@ -57,7 +57,7 @@ struct ClerkTaskTests {
         }
     }
 
-    @Test("a flight is cancelled: it says so, with whom to phone")
+    @Test("a cancelled flight is shown as cancelled, with the passengers to call")
     func cancelledFlight() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             for (id, seats) in [("AV1", 9), ("AV2", 1)] {

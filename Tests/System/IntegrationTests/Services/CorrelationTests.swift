@@ -3,9 +3,9 @@ import CarameloContract
 import CarameloSupport
 import Testing
 
-@Suite("Matching replies", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Correlation of replies", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct CorrelationTests {
-    @Test("every reply has the correlation id, or else the message id, also with zero bytes")
+    @Test("every reply carries the request's correlation id or else its message id, even with NUL bytes")
     func ids() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats", "assistant"]) { system in
             var raw = try RawChannel(system.amqpURL)

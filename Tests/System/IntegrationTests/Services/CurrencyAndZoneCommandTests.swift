@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 @Suite(
-    "The currency and the time zones in bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+    "Currency and time zones in the CLI", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct CurrencyAndZoneCommandTests {
     /// Runs `bookings` without the settings of the services.
     @discardableResult
@@ -17,7 +17,7 @@ struct CurrencyAndZoneCommandTests {
         return done.output + done.errors
     }
 
-    @Test("the command learns both from the installation, and uses each place's zone")
+    @Test("the command fetches both from the installation, and uses each airport's time zone")
     func euroAirline() async throws {
         let settings = ["CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"]
         try await TestSystem.with(["booking-intake", "pricing"], environment: settings) { system in
@@ -54,7 +54,7 @@ struct CurrencyAndZoneCommandTests {
         }
     }
 
-    @Test("a place without a zone is named, and so are the flights whose local times a new zone changes")
+    @Test("warnings name an airport without a time zone, and the flights whose local times a new zone changes")
     func airportsWithoutZones() async throws {
         try await TestSystem.with(["booking-intake"], environment: ["REPORT_TIME_ZONE": "Europe/Madrid"]) { system in
             func output(_ line: String) async throws -> String { try await bookings(line, on: system) }

@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Summer time begins on 31 March 2041. The clocks of Tenerife are one hour behind those of Madrid.
+/// Daylight saving time begins on 31 March 2041. Tenerife is one hour behind Madrid.
 @Suite(
     "An airline in euros with two time zones", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
     .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
@@ -23,7 +23,7 @@ struct EuroAirlineTests {
     func wholeAirline() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        // Only the services get these settings, so `bookings` has to learn them.
+        // Only the services get these settings, so `bookings` must fetch the currency and the time zone from them.
         let settings = [
             "CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid", "HTTP_ADMIN_TOKEN": Self.token,
             "SMTP_URL": "smtp://127.0.0.1:\(server.port)", "MAIL_FROM": "Isla Air <bookings@example.com>",
@@ -62,13 +62,13 @@ struct EuroAirlineTests {
         #expect(flights.map(\.arrivesAt) == ["03-30T11:00", "03-31T12:45", "04-01T01:15"].map(utc))
         #expect(flights.map(\.totalPrice) == [9_995, 10_995, 12_995])
 
-        // LATE departs on 1 April in Madrid's time.
+        // In Madrid's time zone, LATE departs on 1 April, but the search uses the origin's local date.
         let sunday = try #require(Day("2041-03-31"))
         var search = FlightsQuery(days: sunday...sunday)
         search.origin = "Tenerife"
         #expect(try await self.flights(search, system).map(\.flightID) == ["BACK", "LATE"])
 
-        // In Tenerife the first time is skipped, and the second time occurs twice.
+        // In Tenerife, the clock changes skip the first of these times and repeat the second.
         for (time, problem) in [("2041-03-31T01:30", "does not exist"), ("2041-10-27T01:30", "twice")] {
             output.append(try await system.command("flight schedule BACK --departs \(time)", status: 1))
             #expect(output.last?.contains(problem) == true)

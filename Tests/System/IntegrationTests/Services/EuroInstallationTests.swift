@@ -68,7 +68,7 @@ struct EuroInstallationTests {
         }
     }
 
-    @Test("report a wrong CURRENCY, relabel nothing and lose nothing")
+    @Test("report a wrong CURRENCY, keep amounts in euros, and lose no data")
     func currencyMismatch() async throws {
         try await TestSystem.with(environment: Self.euro) { system in
             for service in Self.services { try system.crash(service, environment: ["CURRENCY": "COP"]) }
@@ -96,7 +96,7 @@ struct EuroInstallationTests {
             let report = try await system.report()
             #expect(report.currency == "EUR" && report.candies.count == 0)
 
-            // The rebuild sends the booking to the wrong replica again.
+            // The rebuild sends the booking to the misconfigured replica of candy-accounting again.
             #expect(try await system.stats("rebuild", "--no-wait").status == 0)
             try await eventually("the recount") { try await system.report().totalCollected == 8990 }
             try system.start("candy-accounting")

@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// All events about bookings that a listener has received.
+/// A listener that collects all booking events.
 final class EventLog {
     private let url: String
     private(set) var messages: [AMQPMessage] = []
@@ -14,7 +14,7 @@ final class EventLog {
         try receive()
     }
 
-    /// Connects each time: the broker would drop a connection that is idle while the test does other things.
+    /// Opens a new connection for each call, because the broker would drop a connection that is idle between calls.
     private func receive() throws {
         var raw = try RawChannel(url)
         try raw.listen("log", to: Exchange.bookingNotifications)
@@ -22,7 +22,8 @@ final class EventLog {
         raw.close()
     }
 
-    /// Waits until there are so many events with different ids, and checks that no id or number means two things.
+    /// Waits for `count` distinct message ids. Checks that each id has only one body, and that each booking number
+    /// belongs to only one request.
     func expect(_ count: Int, sourceLocation: SourceLocation = #_sourceLocation) async throws {
         try await eventually("\(count) events") {
             try receive()
@@ -34,12 +35,12 @@ final class EventLog {
         #expect(requests.allSatisfy { $0.count == 1 }, sourceLocation: sourceLocation)
     }
 
-    /// The different bodies of each id.
+    /// The distinct bodies received for each message id.
     var bodies: [String: Set<[UInt8]>] {
         Dictionary(grouping: messages) { $0.messageID ?? "" }.mapValues { Set($0.map(\.body)) }
     }
 
-    /// In the order of their first arrival.
+    /// Returns the `booking.changed` events without duplicates, in order of first arrival.
     func changes() throws -> [BookingChanged] {
         var seen: Set<String?> = []
         return try messages.filter { $0.type == RoutingKey.bookingChanged && seen.insert($0.messageID).inserted }
@@ -48,14 +49,14 @@ final class EventLog {
 }
 
 extension TestSystem {
-    /// Whether the latest replica of a service has a time in this metric.
+    /// Whether the newest replica of `service` reports a nonzero time in `caramelo_database_<metric>_seconds`.
     func reports(_ metric: String, in service: String) async throws -> Bool {
         let text = try await replicas(of: service).last?.get("metrics").body ?? ""
         let line = text.split(separator: "\n").first { $0.hasPrefix("caramelo_database_\(metric)_seconds") }
         return line?.split(separator: " ").last.flatMap { Double($0) } ?? 0 > 0
     }
 
-    /// Ends the replicas of booking-intake for the time of `body`, and starts a new one.
+    /// Stops all replicas of booking-intake, runs `body`, and then starts a new replica.
     func withoutIntake(_ body: () async throws -> Void) async throws {
         for process in replicas(of: "booking-intake") where process.isRunning {
             process.signal(SIGTERM)

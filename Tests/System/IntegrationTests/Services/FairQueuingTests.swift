@@ -8,7 +8,7 @@ import Testing
 struct FairQueuingTests {
     private static let backlog = 600
 
-    /// Queues a crawler's searches and then a customer's search, while booking-intake stands still.
+    /// Queues a crawler's searches and then a customer's search while booking-intake is frozen.
     private func queueSearches(_ system: TestSystem) async throws -> RawChannel {
         _ = try await system.stored(
             """
@@ -33,18 +33,18 @@ struct FairQueuingTests {
         return raw
     }
 
-    @Test("do not delay another publisher's search until they are all answered")
+    @Test("do not make another publisher's search wait for the whole backlog")
     func otherPublisher() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             var raw = try await queueSearches(system)
             var earlier = 0
             while try #require(try raw.take(1).first).message.correlationID != "\(Self.backlog)" { earlier += 1 }
-            // In the queue's order, only the searches of two batches could come later.
+            // In FIFO order, at most two batches of the crawler's searches could finish after the customer's search.
             #expect(earlier < Self.backlog - 100)
         }
     }
 
-    @Test("go back to their queue when a replica that has read them ahead shuts down")
+    @Test("are requeued when a replica that has prefetched them shuts down")
     func shutdown() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             var raw = try await queueSearches(system)

@@ -11,13 +11,13 @@ import Testing
     .enabled(if: MailServer.isInstalled, "\(MailServer.hint)"))
 struct FullErasureTests {
     private let address = "ana+viajes@example.com"
-    /// Her name, her addresses and her comment. The booking `luis` has had her address by mistake.
+    /// Fragments of Ana's name, addresses and comment. The booking `luis` initially has her address by mistake.
     private let personalData = ["Quiroga", "ana+viajes@", "tpyo@", "maleta"]
     private let others = ["julia+ana+viajes@example.net", "luis@example.com", "namesake@example.com"]
 
     private struct Action: Decodable { let letters: Int }
 
-    @Test("leaves nothing of a person, and everything of the others")
+    @Test("removes all of a person's data, and keeps the data of other people")
     func everywhere() async throws {
         let refusing = try MailServer(#"{"refuses": "451 4.2.0 try again later"}"#)
         defer { refusing.stop() }
@@ -84,7 +84,7 @@ struct FullErasureTests {
         #expect(try await system.ask("booking.comment", #"{"request_id": "flying", "text": "Mi maleta."}"#).ok)
     }
 
-    /// A pending booking of hers, and a change to her address that waits for another one.
+    /// Creates a pending booking for Ana, and a second pending booking with a waiting change to her address.
     private func createPending(_ system: TestSystem) async throws {
         let change = #"{"request_id": "waiting", "email": "\#(address)"}"#
         let messages = [
@@ -99,7 +99,7 @@ struct FullErasureTests {
         }
     }
 
-    /// - Returns: the ids of those that have her address, or are about one of her bookings.
+    /// - Returns: the ids of the dead letters that contain Ana's address or refer to one of her bookings.
     private func createDeadLetters(_ system: TestSystem) async throws -> [String] {
         let text = #"{"email": "\#(address)"}"#
         let gzip = try await run("/bin/sh", ["-c", #"printf %s "$0" | gzip | base64 -w0"#, text]).output
@@ -151,7 +151,7 @@ struct FullErasureTests {
         #expect(try await system.deadLetters().map { $0["message_id"] as? String } == ["other"])
     }
 
-    /// Lets the mails that have waited for their retry go out.
+    /// Restarts notifier with a mail server that accepts mails, and checks that only the other people get theirs.
     private func expectMails(at server: MailServer, _ system: TestSystem) async throws {
         try system.crash("notifier", environment: ["SMTP_URL": "smtp://127.0.0.1:\(server.port)"])
         let queues = Topology(retrySchedule: RetrySchedule(fast: true)).queues.map(\.name)
@@ -180,7 +180,7 @@ struct FullErasureTests {
         let keys = try await system.redis("KEYS", "*")
         let values = try await system.redis("EVAL", Self.allValues, "0")
         #expect(values.contains("San Andr"), "\(values)")
-        // These two have a right to texts that look like hers.
+        // These two bookings legitimately contain text that resembles Ana's data, so delete them before the search.
         let namesakes = "request_id IN ('namesake', 'julia')"
         #expect(
             try await system.stored(
@@ -203,7 +203,7 @@ struct FullErasureTests {
         return values
         """
 
-    /// Counts the tables that have a text in any row, in any letter case.
+    /// Counts the tables that contain `text` in any row, ignoring case.
     private func tables(with text: String, _ system: TestSystem) async throws -> Int {
         try await system.stored(
             """

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("bookings health and its page", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct HealthCommandTests {
-    @Test("tell a sound system from a stopped service and a frozen server, with the login of stats")
+    @Test("distinguish a healthy system from a stopped service and a frozen server, using the login of stats")
     func health() async throws {
         try await PrivateServers.with("health", only: "redis") { privateServers in
             try await TestSystem.with(servers: privateServers.servers, hasBrokerUsers: true) { system in
@@ -46,7 +46,7 @@ struct HealthCommandTests {
         }
     }
 
-    /// Waits until the command has an exit status and prints some texts.
+    /// Waits until `bookings health` exits with `status` and prints all of `texts`.
     private func expect(_ system: TestSystem, status: Int32, _ texts: String...) async throws {
         let environment = ["AMQP_URL": system.amqpURL(of: "stats")]
         try await eventually("health says \(texts)") {

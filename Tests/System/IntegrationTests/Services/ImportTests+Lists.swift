@@ -4,7 +4,7 @@ import Foundation
 import Testing
 
 extension ImportTests {
-    @Test("shows what it has understood on a terminal, asks what is open, and prints the options for next time")
+    @Test("on a terminal, shows the inferred columns, prompts for the rest, and prints the equivalent options")
     func prompts() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let text = """
@@ -13,7 +13,7 @@ extension ImportTests {
                 Luis Pardo;41;luis@example.com;Cali;3007654321;Cancelada
                 """
             try await with(text, ".csv") { file in
-                // The column is a status, and its unknown word means yes.
+                // The replies say that `Fase` is a status column, and that its unknown value `Abonada` means yes.
                 let shown = try await system.onTerminal("import \(file)", typing: "1\n1\nn\n", status: 1)
                 for part in [
                     "passenger_name", "Ana Gómez · Luis Pardo", "left out", "'Fase' is 'Abonada' in 1 row",
@@ -32,7 +32,7 @@ extension ImportTests {
         }
     }
 
-    @Test("stops for a flight in an unknown column, and judges a pipe before it sends")
+    @Test("stops if an unmapped column contains a flight, and checks all piped input before sending")
     func checksBeforeSending() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.command("flight schedule tarde7 --destination Cali --seats 9 --departs 2099-12-31T21:00")
@@ -51,7 +51,7 @@ extension ImportTests {
         }
     }
 
-    @Test("books a corrected group, and another list's group of the same name")
+    @Test("books a corrected group, and a group with the same name from another list")
     func correctedGroups() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             func book(_ rows: String, status: Int32, confirmed: Int) async throws {

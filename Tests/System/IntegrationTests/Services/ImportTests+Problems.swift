@@ -26,7 +26,7 @@ extension ImportTests {
                 #expect(
                     lines == ["problem": [3, 4, 6], "repeated": [5], "confirmed": [1, 8], "rejected": [7]])
             }
-            // The id belongs to another request with the same outcome.
+            // The id is already in use by a different request, which was confirmed.
             try await with(row("i-4", "Ana", ", \"flight_id\": \"none\""), ".jsonl") { file in
                 let (status, summary, _) = try await runImport([file], system)
                 #expect(status == 1)

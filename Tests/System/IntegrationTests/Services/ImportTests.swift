@@ -7,7 +7,7 @@ import Testing
 struct ImportTests {
     private let bookings = (ProcessInfo.processInfo.environment["CARAMELO_TEST_BINARIES"] ?? "") + "/bookings"
 
-    /// Writes a file, and removes it after the test.
+    /// Runs `body` with the path of a temporary file that contains `text` and whose name ends with `name`.
     func with(_ text: String, _ name: String, _ body: (String) async throws -> Void) async throws {
         let file = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString + name)
         try Data(text.utf8).write(to: file)
@@ -36,7 +36,7 @@ struct ImportTests {
     func resumes() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
             try await with(csv(1_000), ".csv") { file in
-                // Slow, so that it can be killed in the middle.
+                // The low rate leaves time to kill the import halfway.
                 let first = try ChildProgram(
                     [bookings, "import", "--rate", "50", file], environment: system.environment)
                 try await eventually("some rows are booked") {
@@ -63,7 +63,7 @@ struct ImportTests {
         }
     }
 
-    @Test("names rows that may be there already, and books them when asked to")
+    @Test("reports possible duplicates, and books them only with --doubles")
     func duplicateRows() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let header = "Localizador;Pasajero;Edad;Correo;Destino\n"
@@ -86,7 +86,7 @@ struct ImportTests {
                 #expect((status, summary["doubles"] as? Int, summary["confirmed"] as? Int) == (1, 1, 3))
                 #expect(rows.contains { ($0["problem"] as? String)?.hasPrefix("like booking ") == true })
                 #expect(try await system.bookings() == 4)
-                // The report leaves it out as well, until somebody says that it is another booking.
+                // Importing the report also skips the duplicate, unless `--doubles` is given.
                 #expect(try await runImport([report], system).status == 0)
                 #expect(try await system.bookings() == 4)
                 #expect(try await runImport(["--doubles", report], system).status == 0)
@@ -103,7 +103,7 @@ struct ImportTests {
         }
     }
 
-    @Test("reports requests without an outcome while the services are down")
+    @Test("reports requests without an outcome while pricing is down")
     func pricingDown() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             try await with(csv(10), "") { file in
@@ -128,7 +128,7 @@ struct ImportTests {
         #expect(done.status == 0)
     }
 
-    @Test("requests only the rejected rows again with --rejected")
+    @Test("resends only the rejected rows with --rejected")
     func rejected() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let header = "request_id,passenger_name,passenger_age,email,destination\n"
@@ -181,7 +181,7 @@ struct ImportTests {
                     }
                 }
                 #expect(try await system.bookings("passenger_name = '=Ana'") == 2)
-                // It replaces neither the report nor the list.
+                // `--report` overwrites neither an existing report nor the input file.
                 #expect(try await runImport(["--report", path, file], system).status == 73)
                 #expect(try await runImport(["--report", file, file], system).status == 64)
             }
@@ -200,7 +200,8 @@ struct ImportTests {
                 "Nombre;Fecha de nacimiento;Correo;Destino;Vuelo\r\nAna;2032-09-29;a@x.co; santa marta;\r\n"
                 + "Eva;2032-09-29;e@x.co;CALI;F1\r\nIda;2032-09-30;i@x.co;Cali;F1\r\n"
             try await with(text, ".csv") { file in
-                // Ana is not born yet today; on 29 September 2040 in Colombia Eva is 8, and Ida 7.
+                // Ana's birth date is in the future. On the day of the flight, 29 September 2040 in Colombia, Eva is 8
+                // and Ida is 7.
                 let (status, summary, _) = try await runImport([file], system)
                 #expect(status == 1)
                 #expect((summary["problems"] as? Int, summary["confirmed"] as? Int) == (1, 2))

@@ -4,17 +4,18 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Events that no queue gets are mostly not published by themselves. Whoever begins to listen must not notice that.
-@Suite("Listeners to events", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+/// The services usually skip publishing an event individually if no queue is bound to it. This optimization must not
+/// lose events for a listener that binds later.
+@Suite("Event listeners", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ListenerTests {
-    /// Exchanges and types of events that each booking has. Those of `booking_outcomes` get there from `event_bundles`.
+    /// The exchange and type of each event of a booking. Events in `booking_outcomes` arrive through `event_bundles`.
     private static let kinds = [
         ("bookings", "booking.accepted"), ("bookings", "booking.priced"), ("bookings", "loyalty.awarded"),
         ("booking_notifications", "booking.confirmed"), ("event_bundles", "booking.confirmed"),
     ]
     private static let count = 300
 
-    /// Publishes so many requests that they are handled in large batches.
+    /// Publishes requests while booking-intake is frozen, so that they are handled in large batches.
     private func book(_ raw: inout RawChannel, while intake: ServiceProcess) throws -> [String] {
         intake.signal(SIGSTOP)
         defer { intake.signal(SIGCONT) }
@@ -31,13 +32,13 @@ struct ListenerTests {
             .compactMap { $0.split(separator: " ").last.flatMap { Double($0) } }.reduce(0) { $0 + Int($1) }
     }
 
-    @Test("get every event from then on, although nobody has listened before")
+    @Test("receive every event after they bind, even if there was no listener before")
     func lateListeners() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let intake = system.replicas(of: "booking-intake")[0]
             let pricing = system.replicas(of: "pricing")[0]
             var raw = try RawChannel(system.amqpURL)
-            // Which events are heard is found out with the first batch, so there are two.
+            // The first round reveals which events have no subscribers, and the second round skips those events.
             for round in 1...2 {
                 _ = try book(&raw, while: intake)
                 try await eventually("the bookings are confirmed") {

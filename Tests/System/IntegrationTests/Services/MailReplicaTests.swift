@@ -13,8 +13,8 @@ struct MailReplicaTests {
         ["SMTP_URL": "smtp://127.0.0.1:\(port)", "MAIL_FROM": "bookings@example.com"]
     }
 
-    /// Makes a backlog of mails. The requests wait for booking-intake, so their outcomes come in bundles. All are
-    /// rejected, which makes one mail each.
+    /// Creates a backlog of `count` mails. The requests are queued before booking-intake starts, so their outcomes are
+    /// bundled. Each request is rejected, which causes exactly one mail.
     private func publish(_ count: Int, to name: String, _ system: TestSystem) throws {
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("outcomes", to: "booking_notifications")
@@ -28,7 +28,7 @@ struct MailReplicaTests {
         _ = try raw.take(count)
     }
 
-    @Test("a busy one holds few mails, although they came in bundles")
+    @Test("a busy replica holds only a few mails, even if they arrived in bundles")
     func busyReplica() async throws {
         let slow = try MailServer(#"{"slow": 3600}"#)
         let quick = try MailServer(#"{"slow": 0}"#)
@@ -42,7 +42,9 @@ struct MailReplicaTests {
         }
     }
 
-    @Test("one that is cut off leaves its mails to another, and none loses a try", arguments: [false, true])
+    @Test(
+        "a replica that loses its mail server leaves its mails to another replica, without a failed attempt",
+        arguments: [false, true])
     func unreachableServer(isSilent: Bool) async throws {
         let lost = try MailServer()
         let server = try MailServer()
@@ -67,7 +69,7 @@ struct MailReplicaTests {
         }
     }
 
-    @Test("one whose mail server is down at its start is not ready, and says why when asked")
+    @Test("a replica whose mail server is down at startup is not ready, and reports the reason")
     func serverDownAtStart() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
             let notifier = try system.start("notifier", environment: environment(port: 1))

@@ -7,11 +7,11 @@ import Foundation
 import Testing
 
 extension MailTests {
-    @Test("tell each passenger once of another departure, and of the flight's end as its preview has said")
+    @Test("notify each passenger once of a new departure, and of a flight's cancellation as previewed")
     func flightChanges() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        // What other systems hear has no bearing on mails.
+        // Mails are sent even if `booking.changed` is not published to listeners.
         let settings = environment(server).merging(["PUBLISH_BOOKING_CHANGED": "0"]) { $1 }
         try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: settings) { system in
             var events = try await system.client.events { _ in }.makeAsyncIterator()
@@ -26,7 +26,7 @@ extension MailTests {
                 try await system.command(
                     "request --name \(name) --age 30 --email \(name)@example.com --destination Cali --flight AV1")
             }
-            // A mail that a change overtakes is renewed or left out, so each step waits for its mails.
+            // A change updates or drops any mail that is still unsent, so each step waits for its mails.
             try await eventually("the confirmations") { try mails(with: "confirmada", "1 de enero de 2100, 9:00") == 2 }
             for _ in 1...2 {
                 try await system.command(

@@ -23,7 +23,7 @@ extension MailTests {
         }
     }
 
-    @Test("beyond a provider's limit all arrive once, without a failed attempt, from two replicas")
+    @Test("that exceed a provider's rate limit all arrive once, from two replicas and without a failed attempt")
     func providerLimit() async throws {
         let server = try MailServer(#"{"mails_per_second": 14, "throttles_first": 10}"#)
         defer { server.stop() }

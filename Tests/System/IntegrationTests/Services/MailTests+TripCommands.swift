@@ -5,7 +5,7 @@ import CarameloSupport
 import Testing
 
 extension MailTests {
-    @Test("announce each command once for each address of a trip, with two replicas")
+    @Test("report each command once to each address of a trip, with two replicas")
     func tripCommands() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -13,7 +13,8 @@ extension MailTests {
         try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: settings) { system in
             try system.start("notifier")
             var seen: Set<String> = []
-            /// Sends a command, and returns the mails that are new when each booking's history has one more mail.
+            /// Sends a command, waits for a new mail in the history of each booking in `ids`, and returns the new
+            /// mails, except welcome mails.
             func mails(after key: String, _ body: String, about ids: [String]) async throws -> [ReceivedMail] {
                 var counts: [String: Int] = [:]
                 for id in ids { counts[id] = try await mailCount(id, system) }

@@ -6,7 +6,7 @@ import CarameloSupport
 import Testing
 
 extension MailTests {
-    @Test("about what the airline causes pass a backlog of confirmations, and welcome mails follow it")
+    @Test("about the airline's changes overtake a backlog of confirmations, and welcome mails wait for it")
     func urgency() async throws {
         let server = try MailServer(#"{"allowed": 0}"#)
         defer { server.stop() }
@@ -44,7 +44,7 @@ extension MailTests {
             #expect(early.contains("moved@example.com moved to another flight"))
             #expect(early.contains("stranded@example.com flight cancelled"))
             #expect(early.contains("delayed@example.com new flight time"))
-            // A few welcome mails may pass before notifier has noticed the backlog.
+            // A few welcome mails may be sent before notifier detects the backlog.
             #expect(mails.count { $0.subject.hasPrefix("Welcome") } < backlog / 2)
 
             try server.allow(1_000)
@@ -59,10 +59,10 @@ extension MailTests {
         }
     }
 
-    @Test("that expire in the queue of welcome mails return to a queue that notifier 0.4 consumes")
+    @Test("that expire in the welcome queue move to a queue that notifier 0.4 consumes")
     func welcomesAfterRollback() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
-            // The message's own expiration stands in for the queue's hour.
+            // A short per-message expiration simulates the queue's TTL of one hour.
             try await system.broker(
                 "POST", "exchanges/\(system.name)/amq.default/publish",
                 """

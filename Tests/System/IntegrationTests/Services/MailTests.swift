@@ -21,7 +21,7 @@ struct MailTests {
         return JSON.encode(outcome)
     }
 
-    @Test("that a server accepts slowly delay neither other mails nor the end of the service")
+    @Test("that a server accepts slowly delay neither other mails nor shutdown")
     func slowServer() async throws {
         let server = try MailServer(#"{"slow": 10}"#)
         defer { server.stop() }
@@ -46,7 +46,7 @@ struct MailTests {
         }
     }
 
-    @Test("that wait are not sent to a person who was forgotten meanwhile")
+    @Test("that are queued are not sent to a person who has since been erased")
     func erasedRecipient() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -67,7 +67,7 @@ struct MailTests {
         }
     }
 
-    @Test("follow a corrected address, are sent again on request, and stand in the booking's history")
+    @Test("go to a corrected address, are resent on request, and appear in the booking's history")
     func correctedAddress() async throws {
         let server = try MailServer()
         defer { server.stop() }

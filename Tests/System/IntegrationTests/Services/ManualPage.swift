@@ -4,7 +4,7 @@ import Testing
 
 /// A page of the manual, whose commands a test runs as they are written.
 struct ManualPage {
-    /// The shell blocks below each heading.
+    /// The shell code blocks of each section, by heading.
     private var blocks: [String: [String]] = [:]
     private(set) var headings: [String] = []
 
@@ -24,12 +24,12 @@ struct ManualPage {
     }
 }
 
-/// An operator's terminal, with the programs and settings of a test's system.
+/// A shell that runs an operator's commands with the programs and settings of a `TestSystem`.
 struct OperatorShell {
     let folder: String
     var variables: [String: String]
 
-    /// - Parameter brokerFolder: that of the servers whose RabbitMQ `rabbitmqctl` reaches.
+    /// - Parameter brokerFolder: the server folder of the RabbitMQ node that `rabbitmqctl` controls.
     init(_ system: TestSystem, brokerFolder: String = TestEnvironment.folder) throws {
         folder = TestEnvironment.folder + "/shell-" + system.name
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

@@ -4,11 +4,11 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Publishers can set properties that RabbitMQ acts on, and its versions differ in that.
+/// Publishers can set properties that affect RabbitMQ's behaviour, and the effects differ between RabbitMQ versions.
 @Suite("Message properties", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct MessagePropertyTests {
     @Test(
-        "a cancellation takes effect even if its priority brings it before its request",
+        "a cancellation takes effect even if its priority lets it overtake its request",
         arguments: [(UInt8?.none, UInt8?.some(9)), (0, nil), (0, 9)])
     func priority(request: UInt8?, cancellation: UInt8?) async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
@@ -37,7 +37,7 @@ struct MessagePropertyTests {
         }
     }
 
-    @Test("deeply nested headers stop neither their message nor others")
+    @Test("deeply nested headers block neither their own message nor other messages")
     func nestedHeaders() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             var raw = try RawChannel(system.amqpURL)

@@ -32,7 +32,7 @@ struct MissingQueueTests {
         }
     }
 
-    @Test("receives the events that other queues could have taken without it")
+    @Test("misses no events, even if they are also routed to queues that exist")
     func sharedEvents() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: true) { system in
             let intake = try #require(system.replicas(of: "booking-intake").first)
@@ -42,7 +42,8 @@ struct MissingQueueTests {
             try await eventually("the confirmation waits") {
                 try await intake.get("readyz").body.contains("publishing to \(QueueName.candies)")
             }
-            // A slow import must not decide the result: the bindings exist before the service sees the queue.
+            // Freeze the service while the definitions are imported, so that it never sees the queue without its
+            // bindings.
             intake.signal(SIGSTOP)
             try await system.declareTopology()
             intake.signal(SIGCONT)

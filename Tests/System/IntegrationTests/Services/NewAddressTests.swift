@@ -2,7 +2,7 @@ import CarameloMailServer
 import CarameloSupport
 import Testing
 
-@Suite("New addresses", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("New email addresses", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct NewAddressTests {
     private let request = "request --id r1 --name Ana --age 30 --destination Cali"
 
@@ -24,7 +24,9 @@ struct NewAddressTests {
         }
     }
 
-    @Test("are told of no points, which stay with the first address", .enabled(if: MailServer.isInstalled))
+    @Test(
+        "get no loyalty points in their mails, because the points stay with the first address",
+        .enabled(if: MailServer.isInstalled))
     func loyaltyPoints() async throws {
         let server = try MailServer()
         defer { server.stop() }

@@ -5,7 +5,7 @@ import Foundation
 import Testing
 
 extension OrderTests {
-    /// Lets the grace period of stored commands pass twice. It takes 3.6 s with `FAST_RETRY`.
+    /// Waits for twice the grace period of stored commands, which is 3.6 s with `FAST_RETRY`.
     private func outlastGracePeriod(_ shop: Shop, _ system: TestSystem) async throws {
         try await shop.wait("a command is stored") { try await system.storedCommands() > 0 || !shop.answers.isEmpty }
         let end = ContinuousClock.now + .seconds(7.2)
@@ -76,7 +76,8 @@ extension OrderTests {
             let shop = try Shop(system)
             let second = try await startStandby(shop, system)
             let first = system.replicas(of: "booking-intake")[0]
-            // The broker fills one replica's window of 32 first. So each holds the first request or the last.
+            // The broker fills one replica's prefetch window of 32 first, so one replica holds the first request and
+            // the other holds the last.
             for replica in [first, second] { replica.signal(SIGSTOP) }
             for number in 1...40 { try shop.request("b\(number)") }
             let cancellations = try ["b1", "b40"].map { try shop.command("cancel", $0) }
@@ -88,7 +89,7 @@ extension OrderTests {
         }
     }
 
-    @Test("a cancellation waits for a request whose consumer reports no progress, as one of an earlier release")
+    @Test("a cancellation waits for a request whose consumer reports no progress, as in earlier releases")
     func silentConsumer() async throws {
         try await TestSystem.with(["pricing"], hasBrokerUsers: false) { system in
             let shop = try Shop(system)
@@ -108,7 +109,7 @@ extension OrderTests {
         }
     }
 
-    @Test("commands about an id that never comes are not_found, and hold up no others", arguments: [1, 2])
+    @Test("commands for an id that never arrives get not_found, and block no other commands", arguments: [1, 2])
     func unknown(replicas: Int) async throws {
         let services = Array(repeating: "booking-intake", count: replicas) + ["pricing", "dead-letter"]
         try await TestSystem.with(services) { system in
@@ -134,18 +135,19 @@ extension OrderTests {
         }
     }
 
-    @Test("another publisher's commands neither act on a booking nor hold up its own publisher's")
+    @Test("another publisher's commands neither affect a booking nor delay its owner's commands")
     func otherPublisher() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             let shop = try Shop(system)
-            // These come before their bookings.
+            // These commands arrive before their bookings.
             var foreign = [try shop.command("cancel", "kept", as: "shop-8")]
             foreign.append(try shop.command("change", "ended", ["passenger_name": "X"], as: "shop-8"))
             try await shop.wait("both are stored") { try await system.storedCommands() == 2 || !shop.answers.isEmpty }
             for id in ["kept", "ended"] { try shop.request(id) }
             let changes = try shop.rename("kept", to: ["A", "B"])
             foreign.append(try shop.command("cancel", "kept", as: "shop-8"))
-            // Nothing of its own publisher is before it, so it is answered while pricing is down.
+            // No earlier command of the same publisher is waiting, so this cancellation gets its reply while pricing is
+            // down.
             try await shop.expectDone([shop.command("cancel", "ended")])
             try system.start("pricing")
             #expect(try await shop.answers(to: foreign).map(\.code) == [.notFound, .notFound, .notFound])

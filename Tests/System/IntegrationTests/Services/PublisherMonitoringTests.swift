@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("What operators see of a publisher", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Monitoring of publishers", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct PublisherMonitoringTests {
     private func message(_ body: String, login: String?, replyTo: String? = nil) -> AMQPMessage {
         var message = AMQPMessage(body: Array(body.utf8))
@@ -51,7 +51,7 @@ struct PublisherMonitoringTests {
         }
     }
 
-    @Test("dead letters show the verified login, and no name that the sender has only claimed")
+    @Test("dead letters show the verified login, and never an unverified name")
     func deadLetters() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")

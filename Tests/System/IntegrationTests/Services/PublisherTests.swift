@@ -42,7 +42,7 @@ struct PublisherTests {
                 let report = try await system.report()
                 return report.bookingsConfirmed == 2 && report.bookingsCancelled == 1 && report.candies.count == 3
             }
-            // The routing key decides, whatever the body says.
+            // The routing key selects the publisher, regardless of the body.
             for body in ["{}", #"{"publisher": "shop-8"}"#] {
                 let report = try await system.ask("query.report.shop-7", body, as: Report.self)
                 let counts: [Int] = [report.bookingsConfirmed, report.bookingsCancelled, report.candies.count]
@@ -100,7 +100,7 @@ struct PublisherTests {
         }
     }
 
-    @Test("get more destinations than a message holds, and flights by departure")
+    @Test("get destinations in pages that fit in a message, and flights in order of departure")
     func destinationsAndFlights() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             let long = String(repeating: "ñ", count: 90)
@@ -141,14 +141,15 @@ struct PublisherTests {
         }
     }
 
-    /// Throws if the broker refuses the message: then it refuses all that follows, too, even what is allowed.
+    /// Publishes a message, and throws if the broker refuses it. A refusal closes the channel, which makes the
+    /// permitted binding that follows fail.
     private func tryPublishing(_ key: String, _ url: String, _ publisher: String) throws {
         var raw = try RawChannel(url)
         try raw.publish(Array("{}".utf8), key: key)
         try raw.bindOwnQueue(to: "booking_outcomes", key: publisher + ".*")
     }
 
-    @Test("have exactly the rights that `helm/publishers` gives them")
+    @Test("have exactly the permissions that `helm/publishers` grants")
     func permissions() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], hasBrokerUsers: false) { system in
             let user = try await system.addPublisher("shop")
@@ -172,7 +173,7 @@ struct PublisherTests {
             ] {
                 #expect(throws: (any Error).self, "\(key)") { try tryPublishing(key, url, names[0]) }
             }
-            // So the refusals above are the broker's.
+            // Permitted keys succeed, which shows that the errors above are refusals by the broker.
             for key in ["query.flights", "booking.cancel.\(names[0])", "query.booking.\(names[0])"] {
                 try tryPublishing(key, url, names[0])
             }
@@ -194,7 +195,7 @@ struct PublisherTests {
         }
     }
 
-    @Test("can't have an answer moved into the queue of another command")
+    @Test("can't turn a reply into a command by dead-lettering it")
     func reroutedReply() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             let request = SampleRequest()
@@ -206,7 +207,8 @@ struct PublisherTests {
                     "x-dead-letter-exchange": .text("bookings"), "x-dead-letter-routing-key": .text("destination.set"),
                     "x-message-ttl": .int(0),
                 ])
-            // The booking has no pet, so that its tax on one is 0.
+            // The booking has no pet, so the reply's `pet_tax` is 0. As a command, the reply would overwrite the
+            // destination's pet tax.
             try raw.publish(Array(#"{"request_id": "\#(request.id)"}"#.utf8), key: "query.booking", replyTo: "moved")
             try await eventually("it is a dead letter") {
                 try await system.deadLetters().contains { $0["reason"] as? String == "wrong_routing_key" }

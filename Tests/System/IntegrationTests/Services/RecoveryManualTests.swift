@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("The manual's steps after a loss", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The manual's recovery steps", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct RecoveryManualTests {
     private typealias Command = (key: String, body: String)
 
@@ -39,7 +39,7 @@ struct RecoveryManualTests {
         }
     }
 
-    @Test("bring back what a dump has lost, and name the passenger whose seat was sold again")
+    @Test("recover the data that is missing from a dump, and name the passenger whose seat was resold")
     func database() async throws {
         try await TestSystem.with(hasBrokerUsers: false, isLong: true) { system in
             let (backups, steps) = (try ManualPage("backups"), try ManualPage("lost-data"))
@@ -68,7 +68,7 @@ struct RecoveryManualTests {
             #expect(throws: (any Error).self) { _ = try RawChannel(shop.url) }
             try await system.withoutIntake { try await shell.type(backups["Restore"]) }
             try await eventually("the loss is noticed") { try await system.reports("went_back", in: "stats") }
-            // A clerk has not heard of it.
+            // A clerk who is unaware of the loss sells the only seat of F3 again.
             try await send([request("early", on: "F3")], to: system)
             let found = try await shell.type(steps[steps.headings[1]] + #"echo "$SINCE""#)
             #expect(found.contains("copy"))
@@ -127,7 +127,7 @@ struct RecoveryManualTests {
         }
     }
 
-    @Test("bring back the users, dead letters and events of a broker that has lost its data")
+    @Test("recover the users, dead letters and events of a broker that has lost its data")
     func broker() async throws {
         try await PrivateServers.with("broker-loss", only: "rabbitmq") { privateServers in
             try await TestSystem.with(servers: privateServers.servers, hasBrokerUsers: false) { system in

@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Schedule changes with bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Schedule changes in the CLI", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ScheduleChangeCommandTests {
     /// Runs `body` with a day trip on the flights OUT and BACK, and a function that saves a file and returns its path.
     private func withTrip(_ body: (TestSystem, (String) throws -> String) async throws -> Void) async throws {
@@ -28,7 +28,7 @@ struct ScheduleChangeCommandTests {
         }
     }
 
-    @Test("an implausible row is a question on a terminal, and a warning in a script")
+    @Test("an implausible row causes a prompt on a terminal, and a warning in a script")
     func implausibleRow() async throws {
         try await withTrip { system, save in
             let path = try save("flight_id,destination,departs_at,seats,base_fare\nNEW,Cali,2099-12-01 10:00,9,450")
@@ -61,7 +61,7 @@ struct ScheduleChangeCommandTests {
         }
     }
 
-    @Test("the preview of a cancellation shows the held seats of the target")
+    @Test("the preview of a flight's cancellation shows the held seats of the alternative flight")
     func heldSeats() async throws {
         try await withTrip { system, _ in
             try await system.command("flight schedule NEXT --destination Cali --departs 2099-12-01T12:00 --seats 2")

@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Selling with bookings and the library", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Selling with the CLI and the library", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct SellingCommandTests {
     private let request = "request --name Ana --age 30 --email ana@example.com --destination Cali --flight AV1"
 

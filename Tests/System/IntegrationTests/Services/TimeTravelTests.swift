@@ -4,18 +4,19 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Nobody opens the manual in these tests.
+/// The services must cope with a loss of data by themselves: these tests run none of the manual's recovery steps.
 @Suite("PostgreSQL goes back in time", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TimeTravelTests {
     private let kept = SampleRequest()
     private let resent = SampleRequest()
 
-    /// Makes three events, which a restore will lose. After it, the same ids would be due again.
+    /// Causes three events, whose rows a later restore may lose. Repeating the calls after a restore must not reuse
+    /// their ids.
     /// - Returns: the highest booking number.
     private func makeEvents(_ name: String, _ system: TestSystem) async throws -> Int {
         var other = SampleRequest()
         other.age = 5
-        // Each name leads to other figures. Otherwise the statistics from before a restore would look up to date.
+        // Each name produces different statistics. Otherwise, the statistics from before a restore would look current.
         other.hasPet = name == "Eva"
         other.hasPromotion = name == "Ida"
         _ = try await system.book(other)
@@ -32,7 +33,7 @@ struct TimeTravelTests {
         #expect(try Set(log.changes().map(\.change)).count == numbers.count)
     }
 
-    @Test("twice to one snapshot of its volume, and no replica remembers anything")
+    @Test("twice to the same volume snapshot, while booking-intake is stopped")
     func snapshot() async throws {
         try await PrivateServers.with("snapshot", only: "postgres") { privateServers in
             try await TestSystem.with(servers: privateServers.servers) { system in
@@ -65,7 +66,7 @@ struct TimeTravelTests {
         }
     }
 
-    @Test("to a standby that was behind, under a running replica")
+    @Test("by failover to a lagging standby, while booking-intake is running")
     func standby() async throws {
         try await PrivateServers.with("behind", only: "postgres") { privateServers in
             try await TestSystem.with(["pricing"], servers: privateServers.servers) { system in
@@ -109,7 +110,7 @@ struct TimeTravelTests {
             _ = try await system.book(kept)
             try await shell.type(#"pg_dump -Fc -d "$DATABASE_URL" > dump"#)
             let lost = try await makeEvents("Ana", system)
-            // It may lose a deadlock against the running replica.
+            // `pg_restore` is retried, because it may be the victim of a deadlock with the running replica.
             try await eventually("the dump is loaded") {
                 let script = #"pg_restore --clean --single-transaction -d "$DATABASE_URL" < dump && echo done || true"#
                 return try await shell.type(script).contains("done")

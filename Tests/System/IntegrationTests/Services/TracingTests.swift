@@ -26,7 +26,7 @@ struct TracingTests {
             #expect(outcome.headers["traceparent"]?.text?.hasPrefix("00-\(trace)-") == true)
             #expect(outcome.headers["tracestate"] == .text("them=1"))
             try await eventually("the candies are counted") { try await system.report().candies.count > 0 }
-            // At their end the services send the remaining spans.
+            // The services export their remaining spans at shutdown.
             await system.endServices()
 
             let spans = try collector.spans().filter { $0.trace == trace }
@@ -131,7 +131,7 @@ struct TracingTests {
             func notifierSpans() throws -> [CollectedSpan] {
                 try collector.spans().filter { $0.name == "process notifier.settled" }
             }
-            // The notifier must have handled all outcomes, because the rest returns to its queue when it ends.
+            // Wait until notifier has handled the outcomes, because it requeues unhandled outcomes at shutdown.
             try await eventually("all outcomes are handled") { try notifierSpans().count >= sampled.count }
             await system.endServices()
             let spans = try collector.spans()
@@ -144,7 +144,7 @@ struct TracingTests {
     }
 
     @Test(
-        "stops neither bookings nor the end of a service if the collector doesn't answer or is down",
+        "blocks neither bookings nor shutdown if the collector is unresponsive or down",
         arguments: [true, false])
     func collectorUnavailable(isSilent: Bool) async throws {
         let silent = try await isSilent ? Collector("silent") : nil

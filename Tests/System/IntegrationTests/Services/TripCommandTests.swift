@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Trips at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TripCommandTests {
-    /// Side queries get a tenth of it, so a slow machine loses no part of the output.
+    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
     private let longTimeout = "--timeout \(10 * hangSeconds)"
 
     /// Runs `body` with the group `family`. Marta and Eva have the bookings 1 and 2 on OUT, and 3 and 4 on BACK. Each
@@ -35,7 +35,7 @@ struct TripCommandTests {
         }
     }
 
-    /// A value of each confirmed booking of the family, by booking number.
+    /// Returns a property of each confirmed booking of the family, in order of booking number.
     private func confirmed<Value>(_ value: (BookingOutcome) -> Value?, in system: TestSystem) async throws -> [Value] {
         let line = try await system.command("trip show family --json")
         return try JSON.decode(TripBookings.self, from: Array(line.utf8)).confirmed.compactMap(value)
@@ -110,7 +110,7 @@ struct TripCommandTests {
         }
     }
 
-    @Test("a single command warns if it splits a trip or cancels a flown leg, and asks on a terminal only")
+    @Test("a command for one booking warns if it splits a trip or cancels a flown leg, and prompts only on a terminal")
     func singleCommands() async throws {
         try await withFamily { system in
             let move = "change a1 --flight DEAR \(longTimeout)"

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Commands of a later release", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct UnknownCommandTests {
-    @Test("wait in a queue and in the inbox without delaying others, and then become dead letters")
+    @Test("wait in a queue and in the inbox without delaying other commands, and then become dead letters")
     func waits() async throws {
         let services = ["booking-intake", "pricing", "dead-letter"]
         try await TestSystem.with(services, hasBrokerUsers: false, isLong: true) { system in

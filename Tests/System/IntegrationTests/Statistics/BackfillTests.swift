@@ -5,8 +5,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Bookings of another system (`booking.record`), and the forecasts that rest on them.
-@Suite("History", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+/// Tests bookings imported from a previous system (`booking.record`), and the forecasts based on them.
+@Suite("Backfill", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BackfillTests {
     private func record(_ id: String, on day: Day, age: Int = 40, email: String = "old@example.com") -> BookingRecord {
         BookingRecord(
@@ -38,7 +38,7 @@ struct BackfillTests {
             #expect((report.bookingsConfirmed, report.totalCollected, report.loyaltyPoints) == (1, 9_500_000, 0))
             #expect(report.sold == .init(count: 1, amount: 9_500_000))
             #expect(try await system.report().customers == 1)
-            // The customer is known by now, so the first booking here brings no 500 points.
+            // The record has registered the customer, so this booking does not earn the 500 points of a first booking.
             var booking = SampleRequest()
             booking.email = "OLD@example.com"
             #expect(try await system.book(booking).firstBooking == false)
@@ -60,14 +60,15 @@ struct BackfillTests {
         }
     }
 
-    @Test("an import doesn't look like lost statistics, and forecasts and advice rest on it")
+    @Test("a backfill is not mistaken for lost statistics, and feeds forecasts and advice")
     func forecast() async throws {
         try await TestSystem.with { system in
             let today = try await Day.today()
             let start = Timestamp.now.advanced(bySeconds: -1)
             let empty = try await system.ask(ForecastQuery(days: 7))
             #expect((empty.historyDays, empty.bookings.high, empty.destinations.count) == (0, 0, 0))
-            // Ever more bookings a day for 120 days, the latest first, and again after an interruption.
+            // 120 days of growing sales, newest first. The first 300 records are sent twice, as after an interrupted
+            // import.
             let records = (1...120).flatMap { (daysAgo: Int) -> [BookingRecord] in
                 (0..<(120 - daysAgo) / 10 + 1).map {
                     record("h-\(daysAgo)-\($0)", on: today.advanced(by: -daysAgo), email: "c\(daysAgo)@example.com")
@@ -90,7 +91,7 @@ struct BackfillTests {
             #expect(forecast.destinations[0].before == records.count { daysAgo($0) <= 28 })
             let advice = try await system.ask(AdviceQuery())
             #expect(advice.fares.map(\.advice) == [.raise])
-            // Checkpoints count the records by their arrival.
+            // Checkpoints use the time at which a record arrived, not the time of the original sale.
             let settled = try await system.ask(
                 "query.settled", #"{"chunk": 0}"#, as: SettledAnswer.self
             ).settled

@@ -5,7 +5,7 @@ import Foundation
 import Testing
 
 @Suite(
-    "The ledger in the command and on the pages", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+    "The ledger in the CLI and on the pages", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct LedgerExportTests {
     private func page(_ system: TestSystem, _ path: String) async throws -> HTTPAnswer {
         try await system.replicas(of: "stats")[0].ask(path, headers: ["Accept-Language": "en"])
@@ -13,7 +13,7 @@ struct LedgerExportTests {
 
     private func lines(_ text: String) -> [String] { text.split(whereSeparator: \.isNewline).map(String.init) }
 
-    @Test("has the same rows in both, over several pages, and sums them as PostgreSQL does")
+    @Test("has the same rows in both, across several replies, and the same totals as PostgreSQL")
     func export() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
             let count = 600
@@ -36,7 +36,7 @@ struct LedgerExportTests {
             #expect(try await system.command("sales --from 2020-01-01 --to 2020-01-31") == "No sales or refunds.\n")
             try await system.command("sales --from soon --to 2020-01-31", status: 1)
             #expect(try await page(system, "/ledger?file=pdf").status == 400)
-            // More requests than the page has slots.
+            // Send more requests than the page allows concurrently, to check that each request releases its slot.
             for _ in 0..<5 { #expect(try await page(system, "/ledger?file=xlsx&from=2020-01-01").status == 200) }
 
             system.replicas(of: "booking-intake")[0].signal(SIGKILL)
@@ -68,7 +68,7 @@ struct LedgerExportTests {
         }
     }
 
-    @Test("follows an exchange on the pages of the booking and the flights")
+    @Test("reflects an exchange on the booking and flight pages")
     func exchange() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats", "dead-letter"]) { system in
             for (day, fare) in [(1, 9_000_000), (2, 12_000_000)] {

@@ -70,7 +70,7 @@ struct RebuildTests {
         }
     }
 
-    @Test("starts when a cancellation finds no candies to take back")
+    @Test("starts when a cancellation finds no candies to subtract")
     func candiesDeleted() async throws {
         try await TestSystem.with { system in
             var child = SampleRequest()
@@ -91,7 +91,7 @@ struct RebuildTests {
         }
     }
 
-    @Test("is not started by new settings for candies, which leave counted candies alone")
+    @Test("is not started by new candy settings, which do not affect candies already counted")
     func newCandySettings() async throws {
         try await TestSystem.with { system in
             try await system.load("a", 100)
@@ -102,7 +102,7 @@ struct RebuildTests {
             try await eventually("stats knows the new setting") {
                 try await system.redis("HGET", "stats:control", "candy_max_age") == "20"
             }
-            // Only unchanged parts are compared, so a few checkpoints must pass.
+            // Reconciliation compares only unchanged parts, so wait for a few checkpoints.
             let seen = try #require(Int(try await system.redis("HGET", "stats:control", "checkpoint")))
             try await eventually("three checkpoints more") {
                 try await Int(system.redis("HGET", "stats:control", "checkpoint")) ?? 0 >= seen + 3
@@ -136,7 +136,7 @@ struct RebuildTests {
         }
     }
 
-    @Test("starts when an earlier version has counted, which kept no months, refunds and daily counts")
+    @Test("starts if Redis has an earlier format without months, refunds and daily counts")
     func earlierFormat() async throws {
         try await TestSystem.with { system in
             try await system.load("a", 200)
@@ -154,7 +154,7 @@ struct RebuildTests {
         }
     }
 
-    @Test("ignores a process that was frozen before it and resumes after it")
+    @Test("ignores a process that was frozen before the rebuild and resumes afterwards")
     func frozen() async throws {
         try await TestSystem.with { system in
             let frozen = try #require(system.replicas(of: "stats").first)
@@ -204,7 +204,7 @@ struct RebuildTests {
             let base = try await system.redis("HGET", "stats:control", "base")
             for process in system.replicas(of: "stats") { process.signal(SIGTERM) }
             for process in system.replicas(of: "stats") { await process.end() }
-            // Counts one booking too many.
+            // Make Redis count one booking too many.
             try await system.redis("HINCRBY", "stats:\(base):sums:0", "confirmed", "1")
             try await system.redis("HINCRBY", "stats:\(base):of:Cartagena", "bookings", "1")
             let different = try await system.stats("verify", "--seconds", "0")
@@ -223,7 +223,7 @@ struct RebuildTests {
         }
     }
 
-    @Test("refuses wrong settings of the subcommands with status 78")
+    @Test("refuses invalid settings of the subcommands with status 78")
     func invalidSettings() async throws {
         let binary = TestEnvironment.binaries + "/stats"
         for command in ["verify", "rebuild"] {

@@ -39,7 +39,7 @@ struct RestoreTests {
                 try await system.load("d", 100, isMixed: false)
                 try await system.waitUntilSettled(1000)
                 try await system.expectExactFigures()
-                // Either message may come first.
+                // Either log message may appear, depending on which check detects the loss first.
                 let logged = system.replicas(of: "stats")[0].logged
                 #expect(
                     ["Redis went back in time", "checkpoints are missing in Redis"].contains { logged.contains($0) })

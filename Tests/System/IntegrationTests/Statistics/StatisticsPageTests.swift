@@ -3,18 +3,18 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// The statistics page, and the history that people bring for it.
+/// Tests the statistics page with data from a backfill.
 @Suite("The statistics page", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct StatisticsPageTests {
     private static let token = "the token of these tests"
     private let bookings = TestEnvironment.binaries + "/bookings"
 
-    /// 600 bookings of the last 20 days before today.
+    /// Returns a CSV file with 600 bookings from the 20 days before today.
     private func table() async throws -> String {
         let yesterday = try await Day.today().advanced(by: -1)
         var text = "Fecha;Nombre;Edad;Correo;Destino;Total\r\n"
         for row in 0..<600 {
-            // Equal rows are different bookings; the destination's name is a stranger's text.
+            // Equal rows stand for different bookings. The destination name is untrusted input.
             text += "\(yesterday.advanced(by: -(row % 20)));Ana;\(row % 2 == 0 ? 9 : 30);a@example.com;"
             text += (row < 300 ? "Cali" : "<b>=1+1</b>") + ";$ 100.000\r\n"
         }
@@ -51,7 +51,7 @@ struct StatisticsPageTests {
             #expect(one.contains("$9,000,000"))
             let csv = try await stats.ask("/destinations?file=csv&lang=en").body
             #expect(csv.contains("Cali,300,0,30000000.00,0.00"))
-            // No spreadsheet takes a name for a formula.
+            // The name does not start with `=`, so a spreadsheet does not read it as a formula.
             #expect(csv.contains("<b>=1+1</b>,300,"))
             #expect(try await stats.ask("/rows?file=xlsx").headers["content-type"]?.contains("spreadsheetml") == true)
             #expect(try await stats.ask("/forecast?lang=en").body.contains("They are based on 20 days"))
@@ -60,7 +60,7 @@ struct StatisticsPageTests {
             #expect(try await stats.ask("/metrics", headers: ["X-Forwarded-For": "192.0.2.1"]).status == 404)
             #expect(try await stats.ask("/metrics").status == 200)
 
-            // With a token one logs in first, wherever one is.
+            // With a token, every client must log in, whether it is local or behind a proxy.
             let guarded = try system.start("stats", environment: ["HTTP_ADMIN_TOKEN": Self.token])
             try await system.ready()
             for headers in [[:], ["X-Forwarded-For": "192.0.2.1"]] {

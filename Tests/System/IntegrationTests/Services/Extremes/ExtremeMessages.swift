@@ -3,31 +3,31 @@ import CarameloRandom
 import CarameloSupport
 import Foundation
 
-/// A message whose ids, other than extreme ones, no other message has.
+/// A generated test message. Its ids are unique, unless an extreme value has replaced them.
 struct ExtremeMessage {
-    /// The number in its ids.
+    /// The serial number that makes the ids unique.
     let serial: Int
     var body: String
-    /// Whether the seed has chosen its fields.
+    /// Whether the fields with extreme values were chosen at random.
     let isRandom: Bool
 
-    /// The first text of a field at any depth, as it is written in JSON.
+    /// The first string value of a field at any depth, with its JSON escapes.
     subscript(field: String) -> String? {
         body.range(of: "\"\(field)\":\"").map { String(body[$0.upperBound...].prefix { $0 != "\"" }) }
     }
 
-    /// All texts of a field at any depth.
+    /// All string values of a field at any depth.
     func texts(of field: String) -> [String] {
         body.components(separatedBy: "\"\(field)\":\"").dropFirst().map { String($0.prefix { $0 != "\"" }) }
     }
 
-    /// The bookings that a trip command names.
+    /// The request ids of the bookings that a trip command refers to.
     var tripMembers: [String] {
         let object = try? JSONSerialization.jsonObject(with: Data(body.utf8)) as? [String: Any]
         return object?["request_ids"] as? [String] ?? texts(of: "replaces")
     }
 
-    /// The body with the ids of a dead letter in place of the placeholders.
+    /// Returns the body with the placeholders replaced by the values of a dead letter.
     func body(about letter: [String: Any]) -> String {
         ExtremeMessages.deadLetterFields.reduce(body) { body, field in
             body.replacingOccurrences(
@@ -41,12 +41,12 @@ struct ExtremeMessage {
     }
 }
 
-/// Makes messages with extreme values, from the published schemas and examples.
+/// Generates messages with extreme values from the published schemas and examples.
 struct ExtremeMessages {
     private var random: SeededGenerator
     private var serial = 1_000
 
-    /// JSON values at and beyond the limits of numbers, times, dates, texts and positions in lists.
+    /// JSON values at and beyond the limits of numbers, times, dates, strings and paging cursors.
     private static let values: [String] = {
         let integers = [0, -1, 1 << 31, 1 << 32, 1_000_000_000_000_000, 1 << 52, 1 << 62, Int.max - 1, .max, .min].map {
             "\($0)"
@@ -62,10 +62,11 @@ struct ExtremeMessages {
         ]
     }()
 
+    /// Stands for the extreme value in a template.
     private static let valueMarker = "the extreme value"
     /// Stands for the serial number in a template.
     private static let serialMarker = 7_654_321
-    /// The fields that name a dead letter, or something that dead-letter has made.
+    /// The fields that identify a dead letter, or a reason, group, replay or action of the dead-letter service.
     static let deadLetterFields = ["id", "ids", "reason", "group", "replay", "action"]
 
     /// A well-formed id that stands for the value of one of ``deadLetterFields``.
@@ -75,7 +76,8 @@ struct ExtremeMessages {
 
     init(seed: UInt64) { random = SeededGenerator(seed: seed) }
 
-    /// For a key: its examples, each field with each extreme value in one example, and some messages with several.
+    /// Returns the messages for a routing key: the unchanged examples, one message for each pair of a field and an
+    /// extreme value, and messages with an extreme value in several random fields.
     mutating func messages(for key: String) throws -> [ExtremeMessage] {
         let folder = projectFile("Shared/AsyncAPI")
         func read(_ path: String) throws -> [String: Any] {
@@ -91,7 +93,7 @@ struct ExtremeMessages {
             throw TestFailure("\(key) has no example, or no schema")
         }
         let fields = Set(properties.keys).union(examples.flatMap(\.keys)).sorted()
-        // The largest example has the most values, and no empty list that leaves a message without an effect.
+        // Prefer the largest example: it has the most values, and no empty list that would make the message a no-op.
         let bySize = try examples.map { ($0, try JSONSerialization.data(withJSONObject: $0).count) }
             .sorted { $0.1 > $1.1 }.map(\.0)
         var templates = examples
@@ -117,13 +119,14 @@ struct ExtremeMessages {
         }
     }
 
-    /// An example with marks in its ids, so that its copies are not duplicates of each other. It is no dry run.
+    /// Returns the example with `serialMarker` in its ids, so that its copies are not duplicates of each other.
+    /// Previews and dry runs are turned off.
     private static func withMarkedIDs(_ example: [String: Any], key: String) -> [String: Any] {
         var copy = example
         for (field, value) in example {
             switch (field, value) {
             case ("preview", _), ("dry_run", _): copy[field] = false
-            // The example's values would cause refusals, whatever the extreme value in another field.
+            // The example's values would cause a refusal, regardless of the extreme value in another field.
             case ("expected_total", _): copy[field] = nil
             case ("arrives_at", _) where key == "flight.schedule": copy[field] = nil
             case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMarker
@@ -144,7 +147,8 @@ struct ExtremeMessages {
         return copy
     }
 
-    /// Copies of a value with the mark in its place, and in the place of each value within it.
+    /// Returns variants of `value` in which `valueMarker` replaces either the whole value or one nested value. Of an
+    /// array, only the first element is varied.
     private static func marked(_ value: Any) -> [Any] {
         var copies: [Any] = [valueMarker]
         if let object = value as? [String: Any] {

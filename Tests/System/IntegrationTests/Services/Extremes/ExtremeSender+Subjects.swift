@@ -4,10 +4,10 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Creates what messages refer to, so that their handlers get further than `not_found`.
+/// Creates the entities that messages refer to, so that the handlers do more than reply `not_found`.
 extension ExtremeSender {
-    /// Creates the flights, holds, bookings and groups that valid messages name, also under extreme names.
-    /// - Returns: the bodies, with the numbers of these bookings.
+    /// Creates the flights, holds, bookings and groups that valid messages refer to, even if their ids are extreme.
+    /// - Returns: the message bodies, with the numbers of the created bookings filled in.
     func createBookings(for messages: [ExtremeMessage], of key: String) async throws -> [String] {
         if key == "flight.schedule" { return messages.map(\.body) }
         if key == "seats.release" { return try await createHolds(for: messages) }
@@ -69,9 +69,9 @@ extension ExtremeSender {
         return releases.map(\.body)
     }
 
-    /// Creates a dead letter for each message, in a group of its own and in the state that the command needs. Messages
-    /// that change no letter share one.
-    /// - Returns: the bodies, with the ids of these letters and of their groups, replays and actions.
+    /// Creates a dead letter for each message, in a separate group and in the state that the command requires. Messages
+    /// that modify no dead letter share a single dead letter.
+    /// - Returns: the message bodies, with the ids of the dead letters, groups, replays and actions filled in.
     func createDeadLetters(for messages: [ExtremeMessage], of route: Route) async throws -> [String] {
         let isShared = route.kind == .query || route.key == RoutingKey.customerForgotten
         let reasons = messages.prefix(isShared ? 1 : .max).map { "reason_\($0.serial)" }
@@ -103,7 +103,7 @@ extension ExtremeSender {
         return messages.enumerated().map { $1.body(about: letters[isShared ? 0 : $0]) }
     }
 
-    /// Makes stats count the bookings of some messages. Candies count only for a confirmed booking.
+    /// Makes stats count a confirmed booking for each message, because stats counts candies only for such bookings.
     func countBookings(of messages: [ExtremeMessage]) async throws {
         let file = projectFile("Shared/AsyncAPI/examples/booking.confirmed.promotion.json")
         var event = try #require(try JSONSerialization.jsonObject(with: Data(contentsOf: file)) as? [String: Any])
@@ -114,7 +114,7 @@ extension ExtremeSender {
         try await send(RoutingKey.bookingConfirmed, bodies)
     }
 
-    /// The generation of the statistics. Parts of a rebuild count only if they name it.
+    /// Returns the current generation of the statistics. stats ignores rebuild messages of any other generation.
     func generation() async throws -> Int {
         let url = try #require(system.environment["REDIS_URL"])
         let reply = try await run("redis-cli", ["-u", url, "HGET", "stats:control", "generation"])

@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Sends many messages of a route, and requires that they are handled and that no service ends.
+/// Sends many messages of a route, and requires that they are handled and that no service exits.
 struct ExtremeSender {
     static let services = TestSystem.services + ["assistant"]
 
@@ -19,13 +19,13 @@ struct ExtremeSender {
         }
     }
 
-    /// As `eventually`, but fails as soon as a service ends.
+    /// Like `eventually`, but fails as soon as a service exits.
     func wait(_ what: String, until condition: () async throws -> Bool) async throws {
         try await eventually(what) { processes.allSatisfy(\.isRunning) ? try await condition() : true }
         try requireRunning(while: "waiting until \(what)")
     }
 
-    /// Requires a reply to each message. Few are sent at a time, because waiting queries expire.
+    /// Sends the messages and requires a reply to each. The batches are small, because queued queries expire.
     /// - Returns: the replies, in the order of the messages.
     @discardableResult
     func ask(_ key: String, _ bodies: [String]) async throws -> [[String: Any]] {
@@ -55,10 +55,10 @@ struct ExtremeSender {
         return replies
     }
 
-    /// Publishes without `reply_to`, and waits until each queue of the route has handled as many messages.
+    /// Publishes without `reply_to`, and waits until each queue of the route has handled all of the messages.
     func send(_ key: String, _ bodies: [String]) async throws {
         let route = try #require(RouteTable.all.first { $0.key == key })
-        // Few at a time where waiting messages expire.
+        // Use small batches for a queue whose messages expire.
         let size = route.isAboutDeadLetters ? 50 : max(1, bodies.count)
         for start in stride(from: 0, to: bodies.count, by: size) {
             let messages = bodies[start...].prefix(size).map { body in

@@ -7,7 +7,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("No message ends a service", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("No message crashes a service", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ExtremeValueTests {
     @Test("with an extreme value in any of its fields", arguments: [Route.Kind.command, .query, .event])
     func extremes(kind: Route.Kind) async throws {
@@ -19,9 +19,10 @@ struct ExtremeValueTests {
             environment: ["LOG_LEVEL": "info"], isLong: true
         ) { system in
             let routes = RouteTable.all.filter { $0.kind == kind && !$0.queues.isEmpty }
-            // First the routes that search the dead letters, of which the others make thousands. booking-intake starts
-            // last, because its checkpoints would reset the statistics of bookings that it doesn't know. The reverse
-            // order puts the parts of a rebuild before the extreme checkpoints, for the same reason.
+            // The dead-letter routes run first, because they search the store and the other routes add thousands of
+            // dead letters. booking-intake starts last, because its checkpoints would reset the statistics of bookings
+            // that it doesn't know. For the same reason, the reverse order sends the rebuild messages before the
+            // extreme checkpoints.
             let others = routes.filter { !$0.isAboutDeadLetters && !$0.needsIntake }
             for route in routes.filter(\.isAboutDeadLetters) + others.reversed() {
                 try await check(route, messages.messages(for: route.key), system)
@@ -35,14 +36,14 @@ struct ExtremeValueTests {
         }
     }
 
-    /// Sends the messages of a route, and requires effects of the valid ones.
+    /// Sends the messages of a route, and requires that enough of the valid messages have an effect.
     private func check(_ route: Route, _ messages: [ExtremeMessage], _ system: TestSystem) async throws {
         let sender = ExtremeSender(system: system)
         let byValidity = Dictionary(grouping: messages) { route.problems(Array($0.body.utf8)).isEmpty }
         let valid = byValidity[true, default: []]
         let invalid = byValidity[false, default: []].map(\.body)
-        // The rules refuse many valid messages, such as a price for another booking number. Most queries for an
-        // extreme name find nothing, and checkpoints request only one rebuild at a time.
+        // The minimum is low, because business rules refuse many valid messages, such as a price for another booking
+        // number. Most queries for an extreme name find nothing, and checkpoints request only one rebuild at a time.
         let share = valid.count { !$0.isRandom } / 8
         let minimum = route.kind == .query || route.key == "figures.checkpoint" ? 1 : max(1, share)
         if let effect = try RouteEffect.of(route) {
@@ -68,7 +69,7 @@ struct ExtremeValueTests {
         }
     }
 
-    /// Returns the bodies of valid messages, after it has created what they refer to.
+    /// Creates the entities that the valid messages refer to, and returns the message bodies.
     private func prepare(_ messages: [ExtremeMessage], _ route: Route, _ sender: ExtremeSender) async throws -> [String]
     {
         if route.isAboutDeadLetters { return try await sender.createDeadLetters(for: messages, of: route) }
@@ -82,7 +83,7 @@ struct ExtremeValueTests {
         }
     }
 
-    @Test("a query is dropped once it has come back three times", arguments: [2, 3])
+    @Test("a query is dropped after it has been requeued three times", arguments: [2, 3])
     func requeuedQuery(requeues: Int) async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
             await system.endServices()
@@ -100,7 +101,7 @@ struct ExtremeValueTests {
                 try await intake.get("metrics").body.contains(
                     #"{messaging_destination_name="booking-intake.queries"} 1"#)
             }
-            // Replies leave in order.
+            // Replies are sent in order, so the first reply shows whether the requeued query was dropped.
             try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "new")
             #expect(try raw.take(1).map(\.message.correlationID) == [requeues < 3 ? "returned" : "new"])
         }

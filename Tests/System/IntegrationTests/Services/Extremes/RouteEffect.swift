@@ -4,7 +4,7 @@ import Foundation
 
 /// A count that grows when a message of a route takes effect.
 enum RouteEffect {
-    /// Rows in PostgreSQL: a table, with or without a condition.
+    /// Rows in PostgreSQL. The value is the SQL after `FROM`: a table and an optional condition.
     case rows(String)
     /// Messages that the services publish with this routing key.
     case published(String)
@@ -13,8 +13,8 @@ enum RouteEffect {
     /// Notifications in notifier's log.
     case notified
 
-    /// Nil for routes whose effect is told by their reply.
-    /// - Throws: for a route that is missing here.
+    /// Returns the effect of a route, or nil if the reply shows the effect.
+    /// - Throws: `TestFailure` if the route is not listed here.
     static func of(_ route: Route) throws -> RouteEffect? {
         if route.kind == .query || route.isAboutDeadLetters { return nil }
         return switch route.key {
@@ -30,7 +30,7 @@ enum RouteEffect {
         case "seats.release": .rows("holds WHERE content_hash <> 0 AND hold_id NOT IN (SELECT hold_id FROM held_seats)")
         case "customer.forget": .rows("forgotten WHERE bookings > 0")
         case "mail.reported": .rows("mails WHERE id LIKE 'agency%'")
-        // The inserted rows, because each is deleted as soon as its event is published.
+        // Count the insertions, because each row is deleted as soon as its event is published.
         case "event.refused":
             .rows("pg_stat_user_tables, generate_series(1, n_tup_ins) WHERE relname = 'refused_events'")
         case "booking.resend": .published("mail.requested")
@@ -47,7 +47,7 @@ enum RouteEffect {
         }
     }
 
-    /// Published messages are counted from the first call on.
+    /// Returns the current count. Published messages are counted only from the first call onwards.
     func count(in system: TestSystem) async throws -> Int {
         switch self {
         case .rows(let rows): return try await system.stored("SELECT count(*) FROM \(rows)")
