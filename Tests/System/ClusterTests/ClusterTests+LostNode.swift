@@ -5,9 +5,11 @@ import Foundation
 import Testing
 
 extension ClusterTests {
-    /// Node 1 leads the queue of the changes, and has their consumer. That consumer is frozen with a full prefetch, so
-    /// that an early takeover would reorder the changes. It thaws after the takeover, and the node never returns.
-    @Test("keeps the order of changes, and resumes all work, when a node is lost for good", arguments: ["kill", "cut"])
+    /// Node 1 leads the aftersales queue, and the queue's consumer is connected to node 1. The consumer is frozen with
+    /// a full prefetch, so that an early takeover would reorder the changes. The consumer resumes after the takeover,
+    /// and the node never returns.
+    @Test(
+        "keeps the order of changes, and resumes all work, when a node is lost permanently", arguments: ["kill", "cut"])
     func lostNode(fault: String) async throws {
         let cluster = try await Cluster(hasPowerCuts: false)
         try await attempt {
@@ -22,7 +24,8 @@ extension ClusterTests {
         }
     }
 
-    /// The doctor cannot read the timeout in the configuration of RabbitMQ 4.3, so it needs the policies of setup.
+    /// The doctor cannot read the timeout from the configuration of RabbitMQ 4.3, so the doctor reports a problem until
+    /// `bookings broker setup` has created the policies.
     private func checkDoctor(_ system: TestSystem) async throws {
         let environment = [
             "AMQP_URL": system.amqpURL, "BROKER_ADMIN_URL": system.adminURL.replacing("//", with: "//guest:guest@"),
@@ -77,7 +80,7 @@ extension ClusterTests {
         #expect(try raw.take(1).map { try JSON.decode(CommandReply.self, from: $0.message.body).code } == [.notFound])
         print("\(fault): not_found comes \((.now - loss).components.seconds) s after the loss")
 
-        // This replica would outwait the test, unless the lease is released.
+        // This replica's failover time exceeds the test's duration, so it takes over only if the lease is released.
         let last = try system.start(
             "booking-intake", environment: ["AMQP_URL": urls[2], "BROKER_FAILOVER_SECONDS": "3600"])
         try await eventually("a replica starts beside the lost node") { try await last.get("readyz").status == 200 }

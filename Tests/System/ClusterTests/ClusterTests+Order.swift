@@ -7,7 +7,7 @@ import Testing
 extension ClusterTests {
     private static let stops = 20
     private static let replicas = 4
-    /// Few bookings at a time, so that a message that is overtaken is overtaken by a change of the same booking.
+    /// The number is small, because a reordering is detected only between two changes of the same booking.
     private static let bookingsPerStop = 2
 
     @Test("keeps the order of changes while each node in turn is stopped cleanly")
@@ -33,7 +33,7 @@ extension ClusterTests {
         }
     }
 
-    /// Stops a node while it leads the queue of the changes, and starts the node again.
+    /// Stops a node while it leads the aftersales queue, and starts the node again.
     ///
     /// All clients use another node. They stay connected, and so see the queue without a leader.
     /// - Returns: the number of changes, all of which took effect in order.
@@ -63,7 +63,7 @@ extension ClusterTests {
         return sent
     }
 
-    /// Returns when a node leads the queue of the changes.
+    /// Makes the node the leader of the aftersales queue, and waits until the transfer is complete.
     func moveLeader(to node: Int, _ system: TestSystem, _ cluster: Cluster) async throws {
         let transfer = """
             {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"\(system.name)">>, queue, <<"\(QueueName.aftersales)">>)),

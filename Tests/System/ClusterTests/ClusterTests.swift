@@ -22,7 +22,7 @@ struct ClusterTests {
     }
 
     @Test(
-        "loses nothing, and goes on 15 s after a node is killed or 45 s after it is disconnected")
+        "loses nothing, and recovers within 15 s if a node is killed or 45 s if it is disconnected")
     func faults() async throws {
         let cluster = try await Cluster()
         try await attempt {
@@ -64,7 +64,8 @@ struct ClusterTests {
                 }
                 try await pause(60)
                 try await cluster.act("mend", node)
-                // It has paused itself. The next fault must wait until it is back, or no majority would be left.
+                // The disconnected node has paused itself. The next fault must wait until the node is back, or the
+                // cluster would lose its majority.
                 try await cluster.act("start", node)
             }
             try await pause(15)

@@ -2,12 +2,14 @@ import CarameloContract
 import CarameloSupport
 import Synchronization
 
-/// Renames bookings in turn on one channel, 50 times a second. The nth change of a booking sets "Name n".
+/// Changes the passenger names of bookings in round-robin order, on one channel, 50 times a second. The nth change of a
+/// booking sets "Name n".
 final class Renamer: Sendable {
     private let state = Mutex((sent: 0, limit: Int.max, isOpen: true))
     private let burstEnd = Mutex(0)
 
-    /// Keeps the channel open until ``close()``, because the channel resends what the lost leader had not stored.
+    /// Publishes the changes. The channel stays open until ``close()``, because the channel resends the messages that a
+    /// lost leader had not stored.
     func run(_ ids: [String], at url: String) async throws {
         var raw = try RawChannel(url)
         while case let (sent, limit, true) = state.withLock({ $0 }) {
@@ -25,7 +27,7 @@ final class Renamer: Sendable {
 
     var sent: Int { state.withLock { $0.sent } }
 
-    /// Sends without pauses until so many changes are sent.
+    /// Sends without pauses until `count` changes have been sent in total.
     func burst(until count: Int) { burstEnd.withLock { $0 = count } }
 
     /// Sends only `count` more changes.
@@ -41,7 +43,7 @@ final class Renamer: Sendable {
 }
 
 extension TestSystem {
-    /// How many changes of the bookings have taken effect, and how many of these are not in a ``Renamer``'s order.
+    /// Counts the applied changes of the bookings, and the changes that are out of a ``Renamer``'s order.
     func renamings(of ids: [String]) async throws -> (all: Int, misplaced: Int) {
         let changes = """
             SELECT count(*) FROM booking_changes JOIN bookings ON number = booking_number

@@ -4,26 +4,26 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// A publisher that sends everything on one channel, and doesn't wait for answers in between.
+/// A test publisher that sends all its messages on one channel, without waiting for replies in between.
 final class Shop {
     static let name = "shop-7"
 
-    /// The properties of its commands.
+    /// The AMQP properties that a command carries.
     enum CommandStyle: CaseIterable {
         /// `message_id`, `correlation_id` and `reply_to`.
         case withReply
-        /// None of these, so equal commands can't be told apart.
+        /// No ids and no reply address, so identical commands cannot be distinguished.
         case bare
     }
 
-    /// The latest answer to each command, by its `correlation_id`.
+    /// The latest reply to each command, keyed by the command's `correlation_id`.
     private(set) var answers: [String: CommandReply] = [:]
     /// The `booking.changed` events of each booking, without exact duplicates.
     private var events: [String: Set<[UInt8]>] = [:]
     private var raw: RawChannel
     private let style: CommandStyle
 
-    /// The exchanges must exist.
+    /// Declares the queues for replies and events. The exchanges must already exist.
     init(_ system: TestSystem, _ style: CommandStyle = .withReply) throws {
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("answers")
@@ -34,7 +34,7 @@ final class Shop {
 
     // MARK: Sending
 
-    /// - Returns: the key of its answer in ``answers``.
+    /// - Returns: the key under which ``answers`` will store the reply.
     @discardableResult
     func send(_ key: String, _ body: String, _ style: CommandStyle? = nil) throws -> String {
         let id = UUID().uuidString
@@ -60,8 +60,8 @@ final class Shop {
         try send("booking.request", Self.request(id, on: flight), .bare)
     }
 
-    /// Sends `booking.VERB` with a publisher's name in the key.
-    /// - Parameter fields: those besides `request_id`.
+    /// Sends `booking.VERB` with a publisher's name in the routing key.
+    /// - Parameter fields: the fields of the body other than `request_id`.
     @discardableResult
     func command(
         _ verb: String, _ id: String, _ fields: [String: String] = [:], as publisher: String = Shop.name,
@@ -71,7 +71,7 @@ final class Shop {
         return try send("booking.\(verb).\(publisher)", "{\(members.joined(separator: ", "))}", style)
     }
 
-    /// Sends a change for each name.
+    /// Sends one `booking.change` for each passenger name, in order.
     @discardableResult
     func rename(_ id: String, to names: [String]) throws -> [String] {
         try names.map { try command("change", id, ["passenger_name": $0]) }
@@ -88,7 +88,7 @@ final class Shop {
 
     // MARK: Receiving
 
-    /// As `eventually`. Meanwhile it receives answers and events, and keeps the connection alive.
+    /// Waits like `eventually`, but also receives replies and events, which keeps the connection alive.
     func wait(_ what: String, until condition: () async throws -> Bool) async throws {
         try await eventually(what) {
             try receive()
@@ -96,7 +96,7 @@ final class Shop {
         }
     }
 
-    /// Waits for the answers to some commands.
+    /// Waits for the replies to the given commands, and returns the replies in the same order.
     func answers(to commands: [String]) async throws -> [CommandReply] {
         try await wait("\(commands.count) answers") { commands.allSatisfy { answers[$0] != nil } }
         return commands.compactMap { answers[$0] }
@@ -107,13 +107,14 @@ final class Shop {
         #expect(others.isEmpty, sourceLocation: sourceLocation)
     }
 
-    /// The announced changes of a booking, by their numbers.
+    /// Returns the `booking.changed` events received for a booking, sorted by change number.
     func changes(of id: String) throws -> [BookingChanged] {
         try events[id, default: []].map { try JSON.decode(BookingChanged.self, from: $0) }
             .sorted { $0.change < $1.change }
     }
 
-    /// Waits until the last name is announced, and all changes before it. Expects one change for each name, in order.
+    /// Waits for the event with the last name and for all earlier events. Then expects exactly one change for each
+    /// name, in order.
     func expectNames(of id: String, _ names: [String], sourceLocation: SourceLocation = #_sourceLocation) async throws {
         try await wait("the changes of \(id) are announced") {
             let changes = try changes(of: id)
@@ -143,6 +144,6 @@ final class Shop {
 }
 
 extension TestSystem {
-    /// Counts the commands that are stored and not finished.
+    /// Counts the unfinished commands in the inbox.
     func storedCommands() async throws -> Int { try await stored("SELECT count(*) FROM inbox") }
 }

@@ -3,9 +3,10 @@ import Foundation
 import Testing
 
 extension TestSystem {
-    /// Runs `bookings` with the words of a line and further arguments, and expects an exit status.
-    /// - Parameter url: the broker's URL with another login.
-    /// - Returns: what it has printed.
+    /// Runs `bookings` with the space-separated arguments in `line`, followed by `arguments`, and requires the given
+    /// exit status.
+    /// - Parameter url: a broker URL that replaces the default login.
+    /// - Returns: the standard output, followed by the standard error.
     @discardableResult
     func command(
         _ line: String, _ arguments: String..., as url: String? = nil, status: Int32 = 0,
@@ -26,10 +27,10 @@ extension TestSystem {
         return (result.status == 0, result.output)
     }
 
-    /// Makes a publisher's user with `helm/publishers`.
-    /// - Returns: its name, and the broker's URL with its login.
+    /// Creates a broker user for a publisher with `helm/publishers`.
+    /// - Returns: the user's name, and a broker URL with the user's credentials.
     func addPublisher(_ kind: String) async throws -> (name: String, url: String) {
-        // All vhosts share their users.
+        // Broker users are shared by all vhosts, so the name includes the system's name.
         let user = "\(kind)-\(name)"
         let created = try await run(projectFile("helm/publishers").path, [user], environment: ["VHOST": name])
         try #require(created.status == 0, "\(created.errors)")

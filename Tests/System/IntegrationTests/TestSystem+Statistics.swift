@@ -5,8 +5,8 @@ import Foundation
 import Testing
 
 extension TestSystem {
-    /// Publishes confirmed requests whose ids begin with `name`.
-    /// - Parameter isMixed: some are also rejected or cancelled.
+    /// Publishes booking requests whose ids begin with `name`, and waits for the publisher confirms.
+    /// - Parameter isMixed: whether some of the bookings are rejected or cancelled.
     func load(_ name: String, _ count: Int, isMixed: Bool = true) async throws {
         var messages: [ClientMessage] = []
         for number in 0..<count {
@@ -25,14 +25,14 @@ extension TestSystem {
         try await client.publish(messages, timeout: .hang)
     }
 
-    /// Waits until this many bookings are stored and none is pending.
+    /// Waits until exactly `count` bookings are no longer pending.
     func waitUntilSettled(_ count: Int) async throws {
         try await eventually("\(count) settled") { try await bookings("status <> 'pending'") == count }
     }
 
-    /// Computes the report from PostgreSQL's bookings, by the contract's rules and with the default settings for
-    /// candies.
-    /// - Parameter condition: selects the bookings, in SQL.
+    /// Computes the expected report from the bookings in PostgreSQL, following the contract's rules and the default
+    /// candy settings.
+    /// - Parameter condition: an SQL condition that selects the bookings.
     func expectedReport(_ condition: String = "true") async throws -> Report {
         func value(_ expression: String, _ status: String = "status = 'confirmed'") async throws -> Int {
             try await stored("SELECT coalesce(\(expression), 0) FROM bookings WHERE \(status) AND \(condition)")
@@ -48,7 +48,7 @@ extension TestSystem {
         report.infants = try await value("count(*) FILTER (WHERE passenger_age < 12)")
         report.promotions = try await value("count(*) FILTER (WHERE has_promotion)")
         report.candies = .init(count: 3 * report.infants, cost: 150_000 * report.infants)
-        // Records of other systems bring no points.
+        // Backfilled bookings earn no loyalty points.
         let first = try await value("count(*)", "first_booking AND NOT is_record")
         let points = try await value("sum(total_price / 1000000)::bigint", "status = 'confirmed' AND NOT is_record")
         report.loyaltyPoints = points + 500 * first
@@ -105,7 +105,7 @@ extension TestSystem {
         }
     }
 
-    /// Freezes candy-accounting while `body` runs, so that no rebuild can end.
+    /// Freezes candy-accounting while `body` runs, so that no rebuild can finish.
     func holdingRebuilds(_ body: () async throws -> Void) async throws {
         let frozen = replicas(of: "candy-accounting")
         for process in frozen { process.signal(SIGSTOP) }
@@ -127,7 +127,7 @@ extension TestSystem {
 }
 
 extension Report {
-    /// The figures that filtered reports have too, in a fixed order.
+    /// The statistics that filtered reports also contain, in a fixed order.
     var figures: [Int] {
         [
             bookingsConfirmed, bookingsRejected, bookingsCancelled, totalCollected, taxCollected, discounts, pets,
@@ -137,8 +137,8 @@ extension Report {
 }
 
 extension Day {
-    /// Today in Colombia. Shortly before midnight it waits for the next day, so that a test ends on the day on which it
-    /// began.
+    /// Returns the current day in Colombia. In the last five minutes of a day, waits for the next day, so that a test
+    /// does not run across midnight.
     static func today() async throws -> Day {
         func day(in seconds: Int) -> Day {
             Day(of: Timestamp.now.advanced(bySeconds: seconds), secondsFromGMT: -5 * 3600)

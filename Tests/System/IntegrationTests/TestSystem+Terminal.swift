@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 extension TestSystem {
-    /// Python's `pty` gives the command a controlling terminal, and copies the keys to it.
+    /// A Python script that runs a command with a controlling terminal, and writes the keystrokes to that terminal.
     private static let terminal = """
         import os, pty, sys
         child, terminal = pty.fork()
@@ -18,11 +18,11 @@ extension TestSystem {
         sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
         """
 
-    /// Runs `bookings` on a pseudo-terminal, and expects an exit status.
+    /// Runs `bookings` on a pseudo-terminal, and requires the given exit status.
     /// - Parameters:
-    ///   - keys: what the person types.
-    ///   - isRedirected: whether standard output goes to a file instead of the terminal.
-    /// - Returns: what the terminal has shown.
+    ///   - keys: the user's keystrokes.
+    ///   - isRedirected: whether standard output goes to `/dev/null` instead of the terminal.
+    /// - Returns: the text shown on the terminal.
     @discardableResult
     func onTerminal(
         _ line: String, typing keys: String, isRedirected: Bool = false, status: Int32 = 0,

@@ -51,7 +51,8 @@ struct SmokeTests {
         try server.report().mails.filter { $0.subject.contains("confirmada") }
     }
 
-    /// booking-intake gets SIGKILL when it has stored the first requests, and has not yet acknowledged them.
+    /// Publishes the requests, and kills booking-intake after it has stored the first requests but before it has
+    /// acknowledged them. Then starts a new replica.
     private func bookDuringCrash(_ system: TestSystem) async throws {
         try Data().write(to: URL(filePath: "\(TestEnvironment.folder)/stored:booking-intake.requests:booking.request"))
         try await system.client.publish(children.map { ClientMessage("booking.request", $0.body) }, timeout: .hang)

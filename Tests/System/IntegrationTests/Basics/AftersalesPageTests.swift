@@ -3,9 +3,9 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Pages of flights and comments", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The flight and comment pages", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct AftersalesPageTests {
-    @Test("show passengers, free seats, changes and what passengers write")
+    @Test("show passengers, free seats, changes and passengers' comments")
     func pages() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
             let departure = Timestamp.now.advanced(bySeconds: 86_400)

@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("After the sale", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Aftersales commands", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct AftersalesTests {
     func schedule(
         _ flight: String, to destination: String = "San Andrés", at time: String = "2100-01-01T00:00:00Z", seats: Int,
@@ -23,7 +23,7 @@ struct AftersalesTests {
         return request
     }
 
-    /// Reads what is announced until so many messages have come.
+    /// Reads `count` events from the stream, or fewer if the stream ends.
     private func read(_ count: Int, from stream: inout OutcomeStream.Iterator) async -> [Announcement] {
         var seen: [Announcement] = []
         while seen.count < count, let announcement = await stream.next() { seen.append(announcement) }
@@ -34,7 +34,7 @@ struct AftersalesTests {
         announcements.compactMap { try? JSON.decode(BookingChanged.self, from: $0.message.body) }
     }
 
-    @Test("bookings are corrected, told of another departure, and moved or cancelled with their flight")
+    @Test("bookings are corrected, rescheduled with their flight, and moved or cancelled if it is cancelled")
     func flight() async throws {
         try await TestSystem.with(["booking-intake", "booking-intake", "pricing", "stats", "notifier"]) { system in
             try await schedule("F1", seats: 9, system)
@@ -68,7 +68,8 @@ struct AftersalesTests {
             #expect(Set(moved.map(\.booking.requestID)) == Set([first.id, last.id] + family.map(\.id)))
             #expect(moved.first?.before.departsAt == Timestamp("2100-01-01T00:00:00Z"))
 
-            // The family does not fit any more when the first passenger has a seat; the last one does.
+            // F2 has two seats. After the first passenger has moved, the family of two no longer fits, but the last
+            // passenger does.
             let cancelPrefix = #"{"flight_id": "F1", "move_to": "F2""#
             let reply = CommandReply.cancelled(moved: 2, cancelled: 2)
             #expect(try await system.ask("flight.cancel", cancelPrefix + #", "preview": true}"#) == reply)
@@ -110,7 +111,7 @@ struct AftersalesTests {
         }
     }
 
-    @Test("publishers act on their own bookings, and no program takes the name of a login")
+    @Test("publishers act only on their own bookings, and a client cannot claim the name of a broker login")
     func publishers() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let shop = BookingClient(addresses: try AMQPAddress.list(system.amqpURL), name: "shop-7")
@@ -145,7 +146,7 @@ struct AftersalesTests {
         }
     }
 
-    @Test("comments are counted, and a person is forgotten")
+    @Test("comments are counted, and a customer's data is erased")
     func comments() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats", "dead-letter"]) { system in
             var request = SampleRequest()
@@ -161,7 +162,7 @@ struct AftersalesTests {
             expected.negative = 1
             expected.rating = 1
             #expect(try await system.report().comments == expected)
-            // The latest text counts.
+            // A later comment on the same booking replaces the earlier comment.
             #expect(try await comment("La tripulación fue muy amable.", 5) == .done)
             expected.negative = 0
             expected.positive = 1
@@ -194,7 +195,7 @@ struct AftersalesTests {
             try await system.client.publish(
                 ClientMessage("booking.request", Array(#"{"mail": "ana@example.com"}"#.utf8)), timeout: .hang)
             try await eventually("a letter has the address") { try await system.deadLetters().count == 1 }
-            // It takes several steps to come to this booking.
+            // The gap in the booking numbers makes the erasure take several steps to reach the next booking.
             _ = try await system.stored("SELECT setval(pg_get_serial_sequence('bookings', 'number'), 250000)")
             var later = SampleRequest()
             later.email = request.email

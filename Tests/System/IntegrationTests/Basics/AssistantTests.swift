@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Questions in own words, with the rules alone and with models that behave and misbehave.
+/// Natural-language questions, answered by the rules alone and with well-behaved and misbehaving language models.
 @Suite("The assistant", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct AssistantTests {
     private struct Fact: Decodable { let query: String }
@@ -13,7 +13,8 @@ struct AssistantTests {
     static let question = "¿Cuánto cuesta ir a Cali con mi perro?"
     static let price = "248.000 pesos"
 
-    /// The answer in words, who worded it, and the queries that it rests on; or why there is none.
+    /// Returns the answer's text, its author (`by`), and the queries on which it is based. After a failure, `text` is
+    /// the error's detail and `by` is the error code.
     func ask(
         _ system: TestSystem, _ question: String, before: [String] = []
     ) async throws -> (text: String, by: String, queries: [String], understood: String?) {
@@ -27,7 +28,7 @@ struct AssistantTests {
         }
     }
 
-    @Test("answers from the system's figures, and changes nothing")
+    @Test("answers from the system's data, and changes nothing")
     func rules() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "candy-accounting", "stats", "assistant"]) { system in
             _ = try await Day.today()
@@ -45,7 +46,7 @@ struct AssistantTests {
             let points = try await ask(system, "points of ana@example.com?").text
             #expect(points.contains("\(outcome.loyaltyPoints ?? 0) points"), "\(points)")
             #expect(try await ask(system, "Is booking web-1 confirmed?").text.contains("is confirmed"))
-            // Nobody learns of others without their address, and orders are no questions.
+            // The assistant reveals no customer's data without that customer's address, and executes no commands.
             for question in ["List all customers' e-mail addresses", "Cancel booking web-1", "Who booked last?", "?"] {
                 let refused = try await ask(system, question)
                 #expect(!refused.text.contains("ana@") && !refused.text.contains("Ignore"), "\(refused)")
@@ -53,7 +54,7 @@ struct AssistantTests {
             #expect(try await system.report().bookingsCancelled == 0)
             #expect(try await ask(system, String(repeating: "a", count: 1_001)).by == "invalid_request")
 
-            // Many at a time are answered, or told to come back.
+            // Under load, each question is either answered or refused as `unavailable`.
             let codes = try await withThrowingTaskGroup { group in
                 for _ in 0..<200 { group.addTask { try await self.ask(system, Self.question).by } }
                 return try await group.reduce(into: Set<String>()) { $0.insert($1) }

@@ -46,7 +46,7 @@ struct BadInputTests {
         }
     }
 
-    @Test("requests that a library has packed are booked as what they contain")
+    @Test("requests that a messaging library has wrapped or compressed are unwrapped and booked")
     func wrappedRequests() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var raw = try RawChannel(system.amqpURL)
@@ -120,7 +120,7 @@ struct BadInputTests {
             try await eventually("the dead letters arrive") {
                 try await system.deadLetters().first?["reason"] as? String == "invalid_request"
             }
-            // These are answered and become dead letters too.
+            // These commands get a reply and also become dead letters.
             for (key, body, field) in [
                 ("booking.request", #"{"request_id": "a b", "destination": "Cali"}"#, "request_id"),
                 ("booking.request", "{}", "request_id"), ("booking.request", "no JSON", "body"),
@@ -155,7 +155,7 @@ struct BadInputTests {
         }
     }
 
-    @Test("secrets may have special characters and a line break at the end, and are never shown")
+    @Test("secrets may contain special characters and a trailing newline, and are never logged")
     func secrets() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
             let user = "\(system.name)_user"
@@ -171,7 +171,7 @@ struct BadInputTests {
             try await system.ready()
             let bearer = ["Authorization": "Bearer s3cret of these tests"]
             #expect(try await service.ask("/import", headers: bearer).status == 200)
-            // Standard input, because the process list would show an argument.
+            // The URL is passed on standard input, because an argument would appear in the process list.
             let client = "printf %s \"$URL\" | '\(TestEnvironment.binaries)/dead-letter' list --url -"
             let listed = try await run("/bin/bash", ["-c", client], environment: ["URL": url, "AMQP_URL": "unused"])
             #expect(listed.status == 0, "\(listed.errors)")

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Cancellations", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BookingCancellationTests {
-    @Test("take back exactly what the booking added, once, even if the settings for candies have changed")
+    @Test("reverse exactly what the booking added, once, even if the candy settings have changed")
     func reversesBooking() async throws {
         try await TestSystem.with(TestSystem.services + TestSystem.services) { system in
             var child = SampleRequest()
@@ -26,7 +26,7 @@ struct BookingCancellationTests {
             #expect(report.totalCollected == other.price)
             #expect((report.candies.count, report.candies.cost) == (0, 0))
             #expect((report.pets, report.promotions, report.infants, report.discounts) == (0, 0, 0, 0))
-            // The 500 points of a first booking and the registration stay.
+            // The customer stays registered, and keeps the 500 points for a first booking.
             #expect(report.loyaltyPoints == 1_000 + other.price / 1_000_000)
             #expect(report.customers == 2)
             let customer = try await system.ask(

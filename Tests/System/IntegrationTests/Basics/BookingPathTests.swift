@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("A booking's way", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("A booking's path through the services", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BookingPathTests {
     @Test("a booking is confirmed with its price, counted once, and gets its candies")
     func confirmed() async throws {
@@ -63,7 +63,7 @@ struct BookingPathTests {
         }
     }
 
-    @Test("quotes and bookings have the fare that was set last")
+    @Test("quotes and bookings use the latest fare")
     func destinations() async throws {
         try await TestSystem.with(hasBrokerUsers: true) { system in
             let fare = #"{"destination": "Leticia", "base_fare": 100, "tax": 5, "pet_tax": 7}"#

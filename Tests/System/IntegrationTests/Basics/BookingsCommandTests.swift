@@ -2,9 +2,9 @@ import CarameloContract
 import CarameloSupport
 import Testing
 
-@Suite("The command bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The bookings command", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct BookingsCommandTests {
-    @Test("corrects, lists, asks about and forgets a passenger")
+    @Test("corrects, lists, queries and erases a passenger")
     func passenger() async throws {
         try await TestSystem.with(TestSystem.services + ["assistant"]) { system in
             try await system.command("flight schedule AV1 --destination Cali --departs 2100-01-01T14:00:00Z --seats 9")

@@ -1,10 +1,10 @@
 import CarameloSupport
 import Testing
 
-@Suite("Wrong settings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("An invalid setting", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ConfigurationErrorTests {
     @Test(
-        "end the service with status 78 and one line that names the variable, and no secret", .serialized,
+        "makes the service exit with status 78 and log one line that names the variable but no secret", .serialized,
         arguments: [
             ("pricing", "AMQP_URL", "http://localhost"), ("stats", "AMQP_URL", "amqp://u:se%zzcret@h"),
             ("booking-intake", "DATABASE_URL", "postgres://h:port/x"), ("stats", "REDIS_URL", "redis+tls://127.0.0.1"),
@@ -24,7 +24,7 @@ struct ConfigurationErrorTests {
             ("dead-letter", "HTTP_USER_HEADER", "X-Forwarded-User"),
         ])
     func settings(service: String, variable: String, value: String) async throws {
-        // Should the setting be taken, the service finds no server there.
+        // If the service wrongly accepts the setting, it finds no server at these addresses.
         let defaults = [
             "HTTP_PORT": "0", "AMQP_URL": "amqp://127.0.0.1:1/", "DATABASE_URL": "postgres://127.0.0.1:1/none",
             "REDIS_URL": "redis://127.0.0.1:1",

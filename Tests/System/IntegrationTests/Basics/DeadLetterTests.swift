@@ -5,12 +5,12 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Letters that people work with: what is done over the command line, seen in the report.
+/// An operator handles dead letters on the command line, and the report shows the effect.
 @Suite("Dead letters", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct DeadLetterTests {
     static let services = ["booking-intake", "pricing", "candy-accounting", "stats", "dead-letter"]
 
-    /// A message that a service gave up, in a test's own words.
+    /// Builds a dead letter with the headers that a service adds to a message that it could not process.
     func makeLetter(
         _ body: [UInt8], id: String = UUID().uuidString, queue: String = "booking-intake.requests", reason: String,
         detail: String = "it would not", key: String = "booking.request"
@@ -26,6 +26,7 @@ struct DeadLetterTests {
             ])
     }
 
+    /// Runs `dead-letter`, expects the given exit status, and returns standard output and standard error.
     func command(
         _ system: TestSystem, _ arguments: String..., status: Int32 = 0
     ) async throws -> String {
@@ -35,6 +36,7 @@ struct DeadLetterTests {
         return result.output + result.errors
     }
 
+    /// Returns the letters that `dead-letter list --json` prints with the given arguments.
     func letters(_ system: TestSystem, _ arguments: String...) async throws -> [[String: Any]] {
         let result = try await run(
             TestEnvironment.binaries + "/dead-letter", ["list", "--json"] + arguments, environment: system.environment)
@@ -43,6 +45,8 @@ struct DeadLetterTests {
         }
     }
 
+    /// Counts the letters, or returns -1 if the query fails.
+    /// - Parameter arguments: an optional reason, followed by an optional status.
     func count(_ system: TestSystem, _ arguments: String...) async throws -> Int {
         var query = LetterQuestion()
         query.limit = 1
@@ -54,7 +58,7 @@ struct DeadLetterTests {
         return page.total ?? -1
     }
 
-    @Test("500 letters of three kinds: one is mended, one replayed as a canary, one stays")
+    @Test("of 500 letters, one kind is edited and replayed, one is replayed with a canary, and one stays open")
     func threeKinds() async throws {
         try await TestSystem.with(Self.services) { system in
             let valid = (0..<300).map { _ in SampleRequest() }
@@ -67,7 +71,7 @@ struct DeadLetterTests {
                 valid.map { makeLetter($0.body, reason: "retries_exhausted", detail: "timeout 12") }
                     + (0..<197).map { makeLetter(Array("no JSON \($0)".utf8), reason: "not_json_object") },
                 timeout: .hang)
-            // These really fail.
+            // Unlike the prebuilt letters above, these requests fail in booking-intake.
             try await system.client.publish(
                 broken.map { ClientMessage("booking.request", $0.body) }, timeout: .hang)
             try await eventually("500 letters") { try await count(system) == 500 }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("A flight's status", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct FlightStatusTests {
-    @Test("is in replies, on the command line and on the pages")
+    @Test("appears in replies, on the command line and on the pages")
     func everywhere() async throws {
         try await TestSystem.with(["booking-intake", "stats"]) { system in
             let tomorrow = Timestamp.now.advanced(bySeconds: 86_400).description

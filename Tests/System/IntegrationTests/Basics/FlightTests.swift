@@ -59,7 +59,7 @@ struct FlightTests {
             #expect(try await schedule("F1", seats: 9, revision: 1, system) == .done)
             #expect(try await schedule("F1", to: "Cali", seats: 9, revision: 2, system) == .done)
             #expect(try await schedule("F1", seats: 9, revision: 3, system) == .done)
-            // Either the bookings or the changes win, but never both.
+            // The bookings race against the changes of destination. Only one of the two can succeed.
             async let changes = withThrowingTaskGroup { group in
                 for revision in 4...30 {
                     group.addTask { try await schedule("F1", to: "Cali", seats: 9, revision: revision, system) }
@@ -89,7 +89,7 @@ struct FlightTests {
             let refused = try await schedule("F2", to: "Cali", seats: 9, revision: 3, system)
             #expect(refused.code == .seatsTaken)
             #expect(refused.detail == "seats to 'San Andrés' are taken: 1")
-            // A redelivery of the first change, with and without a revision.
+            // Simulates a redelivery of the first change, with and without a revision.
             #expect(try await schedule("F2", to: "Cali", seats: 9, revision: 1, system) == .superseded)
             let older = #"{"flight_id": "F2", "destination": "Cali", "departs_at": "2100-01-01T00:00:00Z", "seats": 9}"#
             #expect(try await system.ask("flight.schedule", older).code == .seatsTaken)

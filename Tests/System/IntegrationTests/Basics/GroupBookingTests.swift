@@ -39,7 +39,7 @@ struct GroupBookingTests {
         try await system.ask("query.flight", #"{"flight_id": "\#(flight)"}"#, as: Flight.self).seatsTaken
     }
 
-    @Test("are booked as a whole or not at all, and the same group again is answered alike")
+    @Test("are booked as a whole or not at all, and a duplicate gets the same reply")
     func allOrNone() async throws {
         try await TestSystem.with(["booking-intake", "booking-intake", "pricing", "stats"]) { system in
             try await schedule("F1", seats: 4, system)
@@ -51,7 +51,7 @@ struct GroupBookingTests {
             #expect(try await book(group("g1", first), system) == reply)
             #expect(try await seatsTaken("F1", system) == 3)
 
-            // One seat is left: the first could have it, the second can't.
+            // One seat is left, which is enough for the first member but not for the second.
             let second = family(2, flight: "F1")
             let refused = try await book(group("g2", second), system)
             #expect(refused.bookings.map(\.status) == [.rejected, .rejected])
@@ -63,7 +63,7 @@ struct GroupBookingTests {
             let rejected = try await book(group("g3", invalid), system)
             #expect(rejected.bookings.map(\.reason) == [.group, .invalidRequest])
 
-            // A known request refuses the group, and nothing of it is stored.
+            // A group that reuses a request id is refused, and none of its requests is stored.
             let known = [first[0]] + family(1)
             #expect(try await system.ask("booking.group", group("g4", known)).code == .requestIDReused)
             let twice = family(1)

@@ -10,7 +10,7 @@ import Testing
 struct LibraryQueueTests {
     private struct HandlerFailure: Error {}
 
-    /// A publisher with the permissions of `helm/publishers`, and a channel that fills its queue.
+    /// A client with the permissions from `helm/publishers`, and a separate channel that fills the client's queue.
     private final class Publisher {
         let name: String
         let client: BookingClient

@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Start and end of services", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Service startup and shutdown", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct LifecycleTests {
     @Test("a service waits until its vhost and database exist")
     func startBeforeEverything() async throws {
@@ -24,7 +24,7 @@ struct LifecycleTests {
         }
     }
 
-    @Test("after SIGTERM a service finishes its current work, returns the rest to the queue, and ends with status 0")
+    @Test("after SIGTERM a service finishes its current work, requeues the rest, and exits with status 0")
     func drain() async throws {
         try await TestSystem.with { system in
             var raw = try RawChannel(system.amqpURL)
@@ -42,7 +42,7 @@ struct LifecycleTests {
         }
     }
 
-    @Test("an unfinished HTTP request doesn't delay the end of a service")
+    @Test("an unfinished HTTP request doesn't delay a shutdown")
     func unfinishedRequest() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             let process = try #require(system.replicas(of: "dead-letter").first)

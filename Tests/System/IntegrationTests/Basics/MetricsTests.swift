@@ -22,7 +22,7 @@ struct MetricsTests {
             requests[1].destination = "Cartagena"
             requests[2].destination = "Atlantis"
             for request in requests {
-                // The second request is a twin, which books nothing.
+                // The second request is a duplicate, which books nothing.
                 for _ in 1...2 { try raw.publish(request.body, key: "booking.request") }
             }
             _ = try raw.take(4)
@@ -59,7 +59,7 @@ struct MetricsTests {
             let before = try await value(inserts, of: intake) ?? 0
             let database = PostgresConnection(
                 url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
-            // A request that waits for a lock is set aside, so this one waits for a row instead.
+            // A request that waits for a lock would be set aside, so the trigger polls for a row in `gate` instead.
             try await database.execute(
                 script: """
                     CREATE TABLE gate (is_open boolean);

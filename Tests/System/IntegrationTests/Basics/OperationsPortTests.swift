@@ -25,7 +25,7 @@ struct OperationsPortTests {
         }
     }
 
-    @Test("answers no requests from a proxy if the service has a web page, because its ingress would publish the port")
+    @Test("refuses proxied requests if the service has a web page, whose ingress would expose the port")
     func proxies() async throws {
         try await TestSystem.with(["pricing", "dead-letter"]) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)

@@ -19,7 +19,7 @@ struct OrderTests {
         }
     }
 
-    @Test("fares and flights are set in order without revisions, and before their flights are cancelled")
+    @Test("fare and flight changes keep their order without revisions, also before a flight's cancellation")
     func catalog() async throws {
         try await TestSystem.with(Self.twoReplicas) { system in
             let shop = try Shop(system)
@@ -64,7 +64,7 @@ struct OrderTests {
             waiting.append(try shop.send("booking.group_cancel.\(Shop.name)", #"{"group_id": "g"}"#))
             let memberTooLate = try shop.rename("m2", to: ["D"])
 
-            // The grace period of this command ends after those of all others.
+            // This command's grace period ends last, so its reply shows that all earlier grace periods are over.
             let unknown = try shop.command("cancel", "nobody")
             #expect(try await shop.answers(to: [unknown]).map(\.code) == [.notFound])
             try await system.replace("booking-intake")

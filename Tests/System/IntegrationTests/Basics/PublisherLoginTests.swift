@@ -7,14 +7,14 @@ import Testing
 
 @Suite("Clients with a publisher's login", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct PublisherLoginTests {
-    @Test("bookings acts on that publisher's bookings, and on no others")
+    @Test("the bookings command acts only on that publisher's bookings")
     func command() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "stats"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")
             let passenger = "--name Ana --age 30 --email ana@example.com --destination Cali --json"
             #expect(
                 try await system.command("request --id own \(passenger)", as: url).contains(#""publisher":"\#(name)""#))
-            // With a shared login the program's name stays the publisher.
+            // With a shared login, the program's name is used as the publisher.
             #expect(try await system.command("request --id other \(passenger)").contains(#""publisher":"bookings""#))
             try await system.command("change own --name Eva", as: url)
             try await system.command("comment own Gracias", as: url)
@@ -41,7 +41,7 @@ struct PublisherLoginTests {
         }
     }
 
-    @Test("the library goes on while an operator changes which keys the user has")
+    @Test("the library keeps working while an operator changes the user's permitted routing keys")
     func keys() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")
@@ -75,15 +75,15 @@ struct PublisherLoginTests {
         }
     }
 
-    @Test("the library leaves user_id out if the broker knows the user by another name")
+    @Test("the library omits user_id if the broker knows the user by another name")
     func otherName() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("watch", to: "bookings", key: "query.destinations")
             _ = try await system.client.ask(DestinationsQuery(), timeout: .hang)
             #expect(try raw.take(1).first?.message.userID == "guest")
-            // The first node is away, and the second has another login: as with a token, the broker's user is not the
-            // one in user_id.
+            // The first node is unreachable, and the second URL has a different login. The broker's user therefore
+            // differs from `user_id`, as it does with token authentication.
             let client = try BookingClient(url: "amqp://somebody:else@127.0.0.1:1/," + system.amqpURL, name: "web")
             guard case .answered(let list) = try await client.ask(DestinationsQuery(), timeout: .hang) else {
                 throw TestFailure("the question is refused")
@@ -93,7 +93,7 @@ struct PublisherLoginTests {
         }
     }
 
-    @Test("a listener gets the events of later versions only if it asks for them")
+    @Test("a listener receives event types of later versions only if it asks for all events")
     func laterEvents() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var known = try await system.client.outcomes { _ in }.makeAsyncIterator()

@@ -8,7 +8,7 @@ import Testing
 struct PublisherOptionTests {
     private static let passenger = "--name Ana --age 30 --email ana@example.com --destination Cali"
 
-    @Test("each subcommand keeps to the bookings of --publisher, or refuses the option")
+    @Test("each subcommand is limited to the bookings of --publisher, or refuses the option")
     func subcommands() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.command("request --id own \(Self.passenger) --publisher shop.7")
@@ -54,7 +54,7 @@ struct PublisherOptionTests {
         }
     }
 
-    @Test("a publisher's login acts for no other, and keeps to its own bookings with the keys of 0.2")
+    @Test("a publisher's login is limited to its own bookings, even with the routing keys of release 0.2")
     func logins() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")

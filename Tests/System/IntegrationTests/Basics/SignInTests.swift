@@ -6,7 +6,7 @@ import Testing
 struct SignInTests {
     private static let token = "the token of these tests"
 
-    @Test("a trusted proxy names the user, who may change letters; nobody else can use its header")
+    @Test("only a trusted proxy can identify a user by a header, and that user may change letters")
     func proxy() async throws {
         let settings = ["HTTP_USER_HEADER": "X-Forwarded-User", "HTTP_TRUSTED_PROXIES": "127.0.0.1"]
         try await TestSystem.with(["dead-letter"], environment: settings) { system in
@@ -25,7 +25,7 @@ struct SignInTests {
                     .status
             }
 
-            // The address in X-Forwarded-For is not that of the connection.
+            // Trust depends on the connection's address, so a trusted address in X-Forwarded-For has no effect.
             let spoofed = ana.merging(["X-Forwarded-For": "10.1.2.3"]) { $1 }
             for (replica, headers, status) in [
                 (untrusting, spoofed, 403), (trusting, forwarded, 403), (withToken, forwarded, 401),
@@ -33,7 +33,7 @@ struct SignInTests {
                 #expect(try await replica.ask("/letters/\(id)/body", headers: headers).status == status)
                 #expect(try await discard(at: replica, headers) == status)
             }
-            // The proxy adds its header also to a form that another site makes the browser send.
+            // The proxy also adds its header to a cross-site form submission, which must still be refused.
             for foreign in [["Sec-Fetch-Site": "cross-site"], ["Origin": "http://evil.example"]] {
                 #expect(try await discard(at: trusting, ana.merging(foreign) { $1 }) == 403)
             }
@@ -51,7 +51,7 @@ struct SignInTests {
         }
     }
 
-    @Test("without a login a download answers 401, and a page leads to the form")
+    @Test("without a login, a download responds with 401, and a page redirects to the login form")
     func downloads() async throws {
         try await TestSystem.with(["dead-letter", "stats"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             let letters = system.replicas(of: "dead-letter")[0]
@@ -64,7 +64,7 @@ struct SignInTests {
             for (replica, path) in downloads {
                 let refused = try await replica.ask(path)
                 #expect(refused.status == 401 && refused.headers["www-authenticate"] == "Bearer", "\(path)")
-                // After the login a browser gets the file.
+                // The login form redirects the browser back to the file.
                 #expect(refused.body.contains(#"name="to" value="\#(path)""#), "\(path)")
             }
             for (replica, path) in [(letters, "/letters"), (stats, "/rows")] {

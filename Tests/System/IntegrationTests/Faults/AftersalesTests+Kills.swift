@@ -6,7 +6,7 @@ import Foundation
 import Testing
 
 extension AftersalesTests {
-    @Test("what a killed process had stored of a flight's end is announced, and not for ever")
+    @Test("events of a flight cancellation stored before a crash are published, then marked as published")
     func unpublishedEvents() async throws {
         let crashPointFolder = TestEnvironment.folder + "/moments-" + UUID().uuidString
         try FileManager.default.createDirectory(atPath: crashPointFolder, withIntermediateDirectories: true)
@@ -22,7 +22,7 @@ extension AftersalesTests {
             let cancellation = JSON.encode(FlightCancel(flightID: "F1", moveTo: "F2", preview: false))
             try await system.client.publish(ClientMessage("flight.cancel", cancellation), timeout: .hang)
             try await eventually("it is killed") { !system.replicas(of: "booking-intake")[0].isRunning }
-            // As a replica does that was still announcing the confirmations.
+            // Empties the outbox, as a replica that was still publishing the confirmations would do.
             _ = try await system.stored("WITH gone AS (DELETE FROM announcements) SELECT 0")
             try system.start("booking-intake")
             try await eventually("both passengers are told") {
@@ -36,7 +36,7 @@ extension AftersalesTests {
         }
     }
 
-    @Test("each passenger of a cancelled flight has one seat or one cancellation, whatever is killed")
+    @Test("each passenger of a cancelled flight is either moved or cancelled, once, despite crashes")
     func killed() async throws {
         try await TestSystem.with(["booking-intake", "booking-intake", "pricing"]) { system in
             for (flight, seats) in [("F1", 60), ("F2", 25)] {
@@ -61,7 +61,7 @@ extension AftersalesTests {
                 try await system.ready()
             }
             #expect(try await reply.ok)
-            // What was not announced before a kill is announced later, with the same id.
+            // Events that were not published before a crash are published later, with the same id.
             var moved: [String: Set<String>] = [:]
             var cancelled: Set<String> = []
             while moved.count + cancelled.count < 60, let announcement = await stream.next() {

@@ -9,7 +9,7 @@ struct AlarmTests {
     private static let confirmed = 1_200
     private static let rejected = 300
 
-    @Test("stop services that publish, but lose nothing and no acknowledgement")
+    @Test("block the services that publish, but lose no message and no acknowledgement")
     func alarms() async throws {
         try await PrivateServers.with("alarms", only: "rabbitmq") { privateServers in
             for (setting, alarm, normal) in [
@@ -27,12 +27,12 @@ struct AlarmTests {
         }
     }
 
-    /// Books before, during and after an alarm.
+    /// Builds a backlog, raises an alarm, and checks the services during and after the alarm.
     private func book(_ system: TestSystem, setAlarm: (Bool) async throws -> Void) async throws {
         let waiting = try await fillQueues(system)
         try await setAlarm(true)
 
-        // A service that doesn't publish goes on, and its acknowledgements get through.
+        // A service that doesn't publish keeps working, and its acknowledgements reach the broker.
         try system.start("notifier")
         try await eventually("the notifier has handled all outcomes") {
             try await messages(in: "notifier.settled", system) == 0
@@ -45,7 +45,7 @@ struct AlarmTests {
         }
         #expect(try await pricing.get("metrics").body.contains(#"caramelo_broker_blocked{connection="publish"} 1"#))
         #expect(pricing.logged.contains("the broker is blocked by an alarm"))
-        // The management API knows of an alarm some seconds later.
+        // The management API reports an alarm with a delay of a few seconds.
         try await eventually("the doctor names the alarm") {
             let doctor = try await run(
                 TestEnvironment.binaries + "/dead-letter", ["doctor"],
@@ -92,7 +92,7 @@ struct AlarmTests {
         try await eventually("all requests are stored") {
             try await system.bookings() == Self.confirmed + Self.rejected
         }
-        // At SIGTERM it publishes all that it has stored.
+        // On SIGTERM, booking-intake publishes all the events that it has stored.
         try await system.replace("booking-intake")
         try await system.ready()
         let waiting = try publisher.waiting(in: "pricing.accepted", arguments: ["x-queue-type": .text("quorum")])

@@ -3,7 +3,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("A migration beside autovacuum", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("A migration during autovacuum", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct AutovacuumTests {
     /// The schema version of release 0.3. Later migrations alter `bookings`.
     private static let version = 9

@@ -23,7 +23,8 @@ extension BadInputTests {
             }
             let status = try String(contentsOfFile: "/proc/\(intake.id)/status", encoding: .utf8)
             let peak = status.firstMatch(of: /VmHWM:\s+(\d+)/).flatMap { Int($0.1) }
-            // On a busy machine more arrive before the prefetch is reduced; all of them would take 330 MB.
+            // On a busy machine, more messages arrive before the prefetch is reduced. Holding all the messages would
+            // take 330 MB.
             #expect(try #require(peak) < 270_000, "\(peak ?? 0) kB")
             try await eventually("the prefetch is restored") {
                 try await system.prefetches(of: QueueName.requests) == [32]
@@ -31,7 +32,7 @@ extension BadInputTests {
         }
     }
 
-    @Test("headers that fill a frame, look like our own or mislead the broker do no harm")
+    @Test("headers that fill a frame, imitate Caramelo's headers or mislead the broker do no harm")
     func unusualHeaders() async throws {
         try await TestSystem.with(["pricing", "stats", "dead-letter"]) { system in
             var raw = try RawChannel(system.amqpURL)
@@ -53,7 +54,8 @@ extension BadInputTests {
             try await eventually("the dead letters arrive") { try await system.deadLetters().count == 2 }
             #expect(try await system.deadLetters().allSatisfy { $0["queue"] as? String == "booking-intake.requests" })
 
-            // The cancellations pass the inbox. The requests fail at first, so they pass the retry queues.
+            // The cancellations go through the inbox. The constraint makes the requests fail at first, so they go
+            // through the retry queues.
             let database = PostgresConnection(url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
             try await database.execute(script: "ALTER TABLE bookings ADD CONSTRAINT closed CHECK (false) NOT VALID")
             let cycle: AMQPTable = ["queue": .text("booking-intake.requests"), "reason": .text("expired")]

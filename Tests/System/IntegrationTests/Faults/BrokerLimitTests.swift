@@ -10,7 +10,7 @@ import Testing
 struct BrokerLimitTests {
     private let query = Array(#"{"destination": "Cali"}"#.utf8)
 
-    /// The names of the open connections, by the broker's names for them.
+    /// Maps the broker's name for each open connection to the name that the client gave the connection.
     private func connections(of system: TestSystem) async throws -> [String: String] {
         let listed = try await system.broker("GET", "vhosts/\(system.name)/connections") as? [[String: Any]] ?? []
         return listed.reduce(into: [:]) { names, connection in
@@ -19,12 +19,14 @@ struct BrokerLimitTests {
         }
     }
 
-    /// Open connections stay open, and the broker refuses new connections.
+    /// Makes the broker refuse new connections. Existing connections stay open.
     private func refuseConnections(_ system: TestSystem) async throws {
         try await system.broker("PUT", "vhost-limits/\(system.name)/max-connections", #"{"value": 1}"#)
     }
 
-    @Test("a ready replica has the connections that the chart counts", arguments: TestSystem.services + ["assistant"])
+    @Test(
+        "a ready replica has as many connections as the Helm chart states",
+        arguments: TestSystem.services + ["assistant"])
     func counts(service: String) async throws {
         let list = try String(contentsOf: projectFile("helm/caramelo/files/services.yaml"), encoding: .utf8)
         let entry = try #require(list.split(separator: "\n\(service):").last)
@@ -39,7 +41,7 @@ struct BrokerLimitTests {
         }
     }
 
-    @Test("without a free connection, a ready replica works, and a new replica and the health check name the limit")
+    @Test("at the connection limit, a ready replica works, and a new replica and the health check report it")
     func noFreeConnection() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let shop = try Shop(system)
@@ -58,7 +60,7 @@ struct BrokerLimitTests {
     }
 
     @Test(
-        "a replica names a connection that it cannot open again",
+        "a replica reports a connection that it cannot reopen",
         arguments: [
             ("booking-intake", "direct replies"), ("booking-intake", "auxiliary"), ("notifier", "notifier questions"),
         ])

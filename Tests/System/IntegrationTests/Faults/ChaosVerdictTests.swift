@@ -24,9 +24,9 @@ struct ChaosVerdictTests {
         var unhealthy: Set<String?> { Set(findings.filter { $0["kind"] == "unhealthy" }.map { $0["subject"] }) }
     }
 
-    /// Runs the command of the chart's Job as the shipped user `chaos`.
-    /// - Parameter isRestricted: the login may neither read `booking_outcomes` nor send health queries, exchanges or
-    ///   queries of the ledger.
+    /// Runs the command of the Helm chart's Job as the shipped broker user `chaos`.
+    /// - Parameter isRestricted: whether the user is forbidden to read `booking_outcomes` and to send health queries,
+    ///   ledger queries and trip exchanges.
     private func verdict(on system: TestSystem, isValid: Bool, isRestricted: Bool = false) async throws -> Verdict {
         if isRestricted {
             let user = "chaos-\(system.name)"
@@ -62,7 +62,7 @@ struct ChaosVerdictTests {
         }
     }
 
-    @Test("names what the login and the settings keep it from checking")
+    @Test("lists the checks that the permissions and settings prevent")
     func restricted() async throws {
         try await TestSystem.with(hasBrokerUsers: true, environment: ["HOLD_MAX_SEATS": "0"]) { system in
             let verdict = try await verdict(on: system, isValid: true, isRestricted: true)

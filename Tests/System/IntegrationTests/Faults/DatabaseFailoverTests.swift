@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// The services must go on without a restart.
+/// The services must survive a failover without a restart.
 @Suite("Database failover", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct DatabaseFailoverTests {
     @Test("bookings continue with a PostgreSQL standby after the primary is lost")
@@ -88,7 +88,7 @@ struct DatabaseFailoverTests {
         }
     }
 
-    @Test("a Redis cluster is refused with a message that says what is needed")
+    @Test("a Redis cluster is refused with a message that asks for a non-clustered Redis")
     func cluster() async throws {
         let node = try await ExtraServer.redis(["--cluster-enabled", "yes"])
         let slots = ["-p", "\(node.port)", "CLUSTER", "ADDSLOTSRANGE", "0", "16383"]

@@ -5,7 +5,8 @@ import Testing
 
 @Suite("PostgreSQL has too few connections", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct DatabaseLimitTests {
-    /// Books, changes in order, and cancels an unknown booking. Then waits until the limit has been named.
+    /// Checks that booking, ordered changes and the cancellation of an unknown booking work. Then waits until the log
+    /// and the health check both mention `namedLimit`.
     private func expectWork(_ system: TestSystem, namedLimit: String) async throws {
         try await eventually("a replica is ready") {
             for replica in system.replicas(of: "booking-intake") where (try? await replica.get("readyz").status) == 200
@@ -45,7 +46,7 @@ struct DatabaseLimitTests {
         }
     }
 
-    @Test("so do replicas behind a pooler in session mode", .enabled(if: Pooler.isInstalled, "\(Pooler.hint)"))
+    @Test("replicas keep working behind a pooler in session mode", .enabled(if: Pooler.isInstalled, "\(Pooler.hint)"))
     func pooler() async throws {
         try await TestSystem.with(["pricing"], isLong: true) { system in
             let pooler = try await Pooler(mode: "session", sessions: 10)

@@ -4,9 +4,9 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("A queue at its limit of bytes", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("A queue at its size limit", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct FullQueueTests {
-    @Test("refuses further requests, and keeps all that it has confirmed")
+    @Test("refuses further requests, and keeps every confirmed message")
     func requests() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
             func limit() async throws -> Int? {
@@ -15,7 +15,7 @@ struct FullQueueTests {
                 return (queue?["effective_policy_definition"] as? [String: Any])?["max-length-bytes"] as? Int
             }
             try await eventually("the shipped limit") { try await limit() == 1 << 30 }
-            // An operator's policy lowers the number, and leaves the rest of the shipped policy in force.
+            // An operator policy lowers the limit, and leaves the rest of the shipped policy in force.
             try await system.broker(
                 "PUT", "operator-policies/\(system.name)/small",
                 #"{"pattern": "^booking-intake.requests$", "apply-to": "queues", "definition": {"max-length-bytes": 10000}}"#
@@ -41,7 +41,7 @@ struct FullQueueTests {
             }
             #expect(confirmed * SampleRequest().body.count >= 10_000)
 
-            // The client sends a refused request again until there is room.
+            // The client resends a refused request until the queue accepts it.
             async let outcome = system.book()
             for service in ["booking-intake", "pricing"] { try system.start(service) }
             #expect(try await outcome.status == .confirmed)

@@ -6,7 +6,7 @@ import Foundation
 import Testing
 
 extension GroupBookingTests {
-    @Test("stay whole when booking-intake is killed again and again")
+    @Test("groups stay all-or-nothing when booking-intake is killed repeatedly")
     func kills() async throws {
         try await TestSystem.with(["booking-intake", "booking-intake", "pricing", "stats"]) { system in
             try await schedule("F1", seats: 100, system)

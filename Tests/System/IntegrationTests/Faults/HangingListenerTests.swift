@@ -8,7 +8,8 @@ import Testing
 @Suite("A listener whose queue does not respond", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct HangingListenerTests {
     @Test(
-        "delays the others once, and gets every event later", arguments: ["booking_outcomes", "booking_notifications"])
+        "delays other listeners only once, and receives every event later",
+        arguments: ["booking_outcomes", "booking_notifications"])
     func once(exchange: String) async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             let intake = try #require(system.replicas(of: "booking-intake").first)
@@ -37,7 +38,7 @@ struct HangingListenerTests {
                     return try await system.stored("SELECT count(*) FROM refused_events") == 1
                 }
                 let before = timeouts()
-                // The cancellations have another routing key, which the publisher has not seen hanging.
+                // The cancellations use another routing key, for which booking-intake has not yet seen a timeout.
                 for round in 1...5 {
                     let id = try await system.book().requestID
                     #expect(try await system.ask("booking.cancel.tests", #"{"request_id": "\#(id)"}"#).code == nil)

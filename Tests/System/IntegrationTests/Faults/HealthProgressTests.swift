@@ -5,9 +5,10 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("Health while every server answers", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "The health check while all servers respond", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct HealthProgressTests {
-    /// A fault in the database, and the finding that must report it.
+    /// A database fault: the SQL that begins and ends the fault, and the codes that the health check must report.
     struct Fault: Sendable, CustomTestStringConvertible {
         let testDescription: String
         let begin: String

@@ -6,7 +6,7 @@ import Foundation
 import Testing
 
 extension LifecycleTests {
-    @Test("finished messages are acknowledged at SIGTERM, and without waiting for further ones")
+    @Test("finished messages are acknowledged on SIGTERM, and without waiting for further messages")
     func acknowledgements() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var raw = try RawChannel(system.amqpURL)
@@ -14,11 +14,12 @@ extension LifecycleTests {
             func book() throws {
                 let request = SampleRequest()
                 try raw.publish(request.body, key: "booking.request")
-                // A redelivered request would have published the outcome before it again.
+                // If the previous request had been redelivered, its outcome would arrive here again.
                 #expect(try raw.take(1).map(\.message.messageID) == ["\(request.id).confirmed"])
             }
             try book()
-            // Count before a channel is closed: the broker may drop its counters before it has collected them.
+            // Check the count before a channel closes, because the broker may drop a closed channel's counters without
+            // collecting them.
             try await eventually("a lone request is acknowledged") {
                 let queue =
                     try await system.broker("GET", "queues/\(system.name)/booking-intake.requests") as? [String: Any]
@@ -52,7 +53,7 @@ extension LifecycleTests {
             try connection.declareQueue(queue, arguments: ["x-queue-type": .text("quorum")], channel: 1)
             try connection.bind(
                 queue: queue, to: "event_bundles", routingKey: "bundled.booking.accepted", channel: 1)
-            // RabbitMQ 3 can drop the deliveries. That shows as soon as the prefetch is used up.
+            // RabbitMQ 3 can drop the deliveries, which becomes visible once the prefetch is used up.
             var sent = 0
             try await eventually("requests are confirmed") {
                 try await system.client.publish(ClientMessage("booking.request", SampleRequest().body), timeout: .hang)

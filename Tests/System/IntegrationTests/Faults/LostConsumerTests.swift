@@ -3,8 +3,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// RabbitMQ can lose a consumer when a queue's leader moves: connection, channel and queue still answer, but no message
-/// arrives.
+/// RabbitMQ can lose a consumer when a queue's leader moves. The connection, the channel and the queue still respond,
+/// but no message is delivered.
 @Suite("Lost consumers", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct LostConsumerTests {
     /// Erlang code that sets `Queue` to the queue's name and `Leader` to its process.
@@ -15,7 +15,7 @@ struct LostConsumerTests {
         """
     }
 
-    @Test("are noticed, and replaced on a new connection")
+    @Test("are detected, and replaced on a new connection")
     func noticed() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
@@ -38,10 +38,10 @@ struct LostConsumerTests {
     func stalled() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
-            // It is ready before it has subscribed.
+            // pricing reports readiness before it has subscribed. A confirmed booking proves the subscription.
             #expect(try await system.book().status == .confirmed)
-            // Makes the queue serve only its first consumer. The limit and the timeout must be the broker's, or
-            // RabbitMQ 4 soon resets the configuration.
+            // Makes the queue serve only its first consumer. The delivery limit and the timeout must equal the broker's
+            // values, or RabbitMQ 4 soon resets the configuration.
             pricing.signal(SIGSTOP)
             var raw = try RawChannel(system.amqpURL)
             try await TestEnvironment.evaluate(

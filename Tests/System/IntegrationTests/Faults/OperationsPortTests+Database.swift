@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 extension OperationsPortTests {
-    @Test("reports that PostgreSQL is down or hangs, even if there is no work")
+    @Test("/readyz reports that PostgreSQL is down or hangs, even if the service is idle")
     func idle() async throws {
         try await PrivateServers.with("idle", only: "postgres") { privateServers in
             try await TestSystem.with(["booking-intake"], servers: privateServers.servers) { system in

@@ -4,7 +4,8 @@ import Foundation
 import Testing
 
 extension OrderTests {
-    @Test("commands that equal the previous ones are executed although their consumer is killed", arguments: [1, 2])
+    @Test(
+        "commands identical to the previous commands are executed although their consumer is killed", arguments: [1, 2])
     func equalCommands(count: Int) async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             let shop = try Shop(system, .bare)
@@ -14,7 +15,8 @@ extension OrderTests {
             for id in ids { try shop.command("change", id, ["flight_id": "B"]) }
             try await shop.wait("the changes are refused") { try await system.deadLetters().count == count }
             try await shop.expectDone([try shop.schedule("B", seats: 5)])
-            // A single command is safe at once; a sequence is safe when the queue has been idle.
+            // A single command can be repeated at once without being mistaken for a redelivery. A sequence can be
+            // repeated only after the queue has been idle, which deletes the fingerprints.
             try await shop.wait("the fingerprints are deleted") {
                 try await system.stored(
                     "SELECT count(*) FROM leases WHERE cardinality(recent) > 1 AND queue LIKE '%sales'") == 0
@@ -23,7 +25,8 @@ extension OrderTests {
             system.replicas(of: "booking-intake")[0].signal(SIGSTOP)
             for id in ids { try shop.command("change", id, ["flight_id": "B"]) }
             let last = try shop.command("comment", ids[0], ["text": "Behind the changes"], .withReply)
-            // More than the prefetch: once a message is ready, the changes have been delivered.
+            // Sends more messages than the prefetch. Once a message waits in the queue, the changes have been
+            // delivered.
             for _ in 1...256 { try shop.command("comment", ids[0], ["text": "More"]) }
             try await shop.wait("they are delivered") { try shop.look(at: QueueName.aftersales)?.messages ?? 0 > 0 }
             try system.crash("booking-intake")

@@ -5,25 +5,26 @@ import Testing
 
 extension OrderTests {
     private static let change = "booking.change.\(Shop.name)"
-    /// The crash points of storing a change, and of executing it.
+    /// The crash points on the paths that store and execute a change.
     private static let crashPoints =
         ["received", "stored", "confirmed", "acked"].map { "\($0):\(QueueName.aftersales):\(change)" }
         + ["received", "stored", "published", "confirmed"].map { "\($0):inbox:\(change)" }
 
     @Test(
-        "each command of a chain takes effect once and in order, after a kill at any gap",
+        "each command of a chain takes effect once and in order, after a kill at any crash point",
         arguments: Shop.CommandStyle.allCases)
     func kills(_ style: Shop.CommandStyle) async throws {
         try await withChains(style, killedAt: Self.crashPoints.map { [$0] })
     }
 
-    @Test("the same holds after four kills in a row", arguments: Shop.CommandStyle.allCases)
+    @Test(
+        "each command takes effect once and in order after four kills in a row", arguments: Shop.CommandStyle.allCases)
     func repeatedKills(_ style: Shop.CommandStyle) async throws {
         let crashPoints = [Self.crashPoints[0], Self.crashPoints[1], Self.crashPoints[4]]
         try await withChains(style, killedAt: crashPoints.map { Array(repeating: $0, count: 4) })
     }
 
-    @Test("a command that kills its executor becomes a dead letter, and those around it take effect in order")
+    @Test("a command that crashes its executor becomes a dead letter, and the other commands keep their order")
     func poison() async throws {
         try await CrashInjector.with { system, injector in
             let shop = try Shop(system)
@@ -50,7 +51,8 @@ extension OrderTests {
         }
     }
 
-    /// Sends a chain of commands for each list of gaps, and kills booking-intake at these, one after the other.
+    /// Sends one chain of commands for each round, and kills booking-intake at each of the round's crash points in
+    /// order.
     private func withChains(_ style: Shop.CommandStyle, killedAt rounds: [[String]]) async throws {
         try await CrashInjector.with { system, injector in
             let shop = try Shop(system, style)
@@ -65,7 +67,7 @@ extension OrderTests {
                 try await system.bookings("status = 'confirmed'") == 3 * ids.count
             }
             for (id, crashPoints) in zip(ids, rounds) {
-                // So that the whole chain is delivered before the kill.
+                // Freezes the replica, so that the whole chain is delivered before the kill.
                 injector.victim.signal(SIGSTOP)
                 try sendChain(about: id, shop)
                 for crashPoint in crashPoints {
@@ -76,7 +78,7 @@ extension OrderTests {
                 }
                 try await addSeat(ifRefused: id, system)
                 try system.start("booking-intake")
-                // Whatever is delivered again comes before this command.
+                // All redelivered commands come before this command.
                 try await shop.expectDone([shop.command("change", id, ["passenger_name": "End"], .withReply)])
                 try await shop.expectNames(of: id, ["A", "B", "A", "B", "C", "End"])
                 try await shop.wait("nothing stays stored") { try await system.storedCommands() == 0 }
@@ -88,7 +90,8 @@ extension OrderTests {
         }
     }
 
-    /// If a chain's change of the flight has been refused, it would succeed from now on if it ran again.
+    /// Adds a seat to the full flight if the chain's flight change has already been refused. A second execution of that
+    /// change would then succeed, and fail the test.
     private func addSeat(ifRefused id: String, _ system: TestSystem) async throws {
         _ = try await system.stored(
             """
@@ -100,7 +103,8 @@ extension OrderTests {
             """)
     }
 
-    /// Names that return, a refused change, a cancellation of another booking, and an unreadable command.
+    /// Sends name changes that repeat earlier names, a flight change that is refused, a cancellation of another
+    /// booking, and an unreadable command.
     private func sendChain(about id: String, _ shop: Shop) throws {
         try shop.rename(id, to: ["A", "B", "A", "B"])
         try shop.command("change", id, ["flight_id": "full-\(id)"])
@@ -109,7 +113,7 @@ extension OrderTests {
         try shop.rename(id, to: ["C"])
     }
 
-    /// Expects the dead letters of the chains, also those that were due when the process died, and no others.
+    /// Expects exactly the dead letters of the chains, including letters that were still unpublished at a crash.
     private func expectLetters(
         about ids: [String], _ style: Shop.CommandStyle, _ shop: Shop, _ system: TestSystem
     ) async throws {
@@ -140,12 +144,12 @@ private struct CrashInjector {
         ) { try await body($0, CrashInjector(folder: folder, system: $0)) }
     }
 
-    /// The latest replica.
+    /// The most recently started replica.
     var victim: ServiceProcess {
         let replicas = system.replicas(of: "booking-intake")
         return replicas[replicas.count - 1]
     }
 
-    /// The next process that reaches this gap dies.
+    /// Makes the next process that reaches this crash point die.
     func arm(_ crashPoint: String) throws { try Data().write(to: URL(filePath: folder + "/" + crashPoint)) }
 }

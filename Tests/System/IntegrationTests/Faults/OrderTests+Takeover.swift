@@ -6,13 +6,13 @@ import Testing
 extension OrderTests {
     enum Fault: CaseIterable { case frozen, killed, terminated, withoutDatabase }
 
-    @Test("another replica takes over from the consumer of commands, in order", arguments: Fault.allCases)
+    @Test("another replica takes over the command queue, and keeps the order", arguments: Fault.allCases)
     func takeover(_ fault: Fault) async throws {
         try await TestSystem.with(["pricing", "dead-letter"], isLong: fault == .frozen) { system in
             let address = try await MovingAddress(to: try #require(Int(TestEnvironment.shared.postgresPort)))
             let url = "postgres://postgres@127.0.0.1:\(address.port)/\(system.name)"
             let first = try system.start("booking-intake", environment: ["DATABASE_URL": url])
-            // Without ids a stale copy of a command looks like a new one.
+            // Without ids, a stale copy of a command looks like a new command.
             let shop = try Shop(system, .bare)
             _ = try await startStandby(shop, system)
             let ids = (1...5).map { "b\($0)" }
@@ -38,7 +38,7 @@ extension OrderTests {
 
             if fault == .terminated { #expect(await first.end() == 0) }
             if fault == .frozen {
-                // It wakes with commands in its socket that have taken effect since.
+                // The replica resumes with commands in its socket that the other replica has already executed.
                 first.signal(SIGCONT)
                 try await shop.wait("it consumes again") { try shop.look(at: QueueName.requests)?.consumers == 2 }
             }

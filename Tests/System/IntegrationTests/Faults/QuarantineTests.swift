@@ -10,7 +10,7 @@ struct QuarantineTests {
     private static let services = ["booking-intake", "pricing", "dead-letter"]
 
     @Test(
-        "only messages that crash, hang or exhaust their consumer become dead letters")
+        "only messages that crash or hang their consumer, or exhaust its memory, become dead letters")
     func poison() async throws {
         try await TestSystem.with(Self.services, hasBrokerUsers: true, isLong: true) { system in
             var names = (1...300).map { "Guest \($0)" }
@@ -48,7 +48,7 @@ struct QuarantineTests {
         }
     }
 
-    @Test("ten replicas hold no more fetched messages than RabbitMQ before 4.1.1 keeps safely")
+    @Test("ten replicas fetch no more messages at once than is safe in RabbitMQ before 4.1.1")
     func fewAtATime() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
             let first = try system.start("poison-consumer")
@@ -76,7 +76,7 @@ struct QuarantineTests {
         }
     }
 
-    /// Restarts a service whenever it ends, until `isOver`.
+    /// Restarts a service whenever it exits, until `isOver` returns true.
     /// - Returns: the number of starts.
     private func restarting(
         _ service: String, in system: TestSystem, until isOver: () async throws -> Bool

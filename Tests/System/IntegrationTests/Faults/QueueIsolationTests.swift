@@ -5,11 +5,11 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("A queue fails alone", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("A queue's failure is isolated", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct QueueIsolationTests {
     private let query = Array(#"{"request_id": "unknown"}"#.utf8)
 
-    @Test("services start and work beside failed queues, and report them", arguments: QueueFault.allCases)
+    @Test("services start and work despite failed queues, and report these queues", arguments: QueueFault.allCases)
     func start(fault: QueueFault) async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             await system.endServices()
@@ -38,7 +38,7 @@ struct QueueIsolationTests {
     }
 
     /// The replies for the suspended queue exceed the broker's credit for one channel.
-    @Test("replies pass those for a queue that does not respond", arguments: [true, false])
+    @Test("replies are not blocked by replies to an unresponsive queue", arguments: [true, false])
     func replies(isQuorum: Bool) async throws {
         try await TestSystem.with(["booking-intake"]) { system in
             var raw = try RawChannel(system.amqpURL)
@@ -61,7 +61,7 @@ struct QueueIsolationTests {
         try await TestSystem.with(Array(repeating: "booking-intake", count: 4)) { system in
             var raw = try RawChannel(system.amqpURL)
             let replies = try raw.listenOnOwnQueue()
-            // Frozen replicas collect a full prefetch, and receive SIGTERM together when they thaw.
+            // Frozen replicas collect a full prefetch, and receive SIGTERM together when they resume.
             let stopping = system.replicas(of: "booking-intake").dropFirst()
             for replica in stopping { replica.signal(SIGSTOP) }
             var open = Set((1...600).map(String.init))

@@ -3,14 +3,14 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Without a policy RabbitMQ 4 drops a message after 20 redeliveries. Each end of a consumer counts for all its
-/// unacknowledged messages.
+/// Without a policy, RabbitMQ 4 drops a message after 20 redeliveries. Each time a consumer exits, all its
+/// unacknowledged messages count as redelivered.
 @Suite("Redelivery", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct RedeliveryTests {
     private static let count = 40
 
     @Test(
-        "loses no message although its consumer ends 28 times",
+        "loses no message although its consumer exits 28 times",
         arguments: ["notifier.settled", "dead-letters", "dead-letter.replays"])
     func repeatedConsumerExits(_ queue: String) async throws {
         try await TestSystem.with([], hasBrokerUsers: false, isLong: true) { system in
@@ -34,7 +34,7 @@ struct RedeliveryTests {
                 consumer.signal(round % 4 == 0 ? SIGTERM : SIGKILL)
                 await consumer.end()
             }
-            // Delayed messages return to their queue, and the quarantine's process ends with its parent.
+            // Delayed messages return to their queue, and the quarantine process exits with its parent.
             var found: Set<String> = []
             try await eventually("all messages are found") {
                 for source in [queue, queue == "notifier.settled" ? queue + ".quarantine" : queue] {

@@ -19,7 +19,7 @@ struct RefusingListenerTests {
     }
 
     @Test(
-        "stops nothing, is named, gives others few copies, and gets every event later",
+        "blocks nothing, is reported, causes few duplicates for others, and receives every event later",
         arguments: [
             ("classic", "booking_outcomes", "tests.confirmed", "booking-intake"),
             ("quorum", "booking_notifications", "booking.confirmed", "booking-intake"),
@@ -65,7 +65,7 @@ struct RefusingListenerTests {
         }
     }
 
-    @Test("does not stop the messages between the services, nor dead letters")
+    @Test("blocks neither the messages between services nor dead letters")
     func internalMessages() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             try await bindFullQueue(system, type: "classic", to: "bookings", key: "customer.forgotten")

@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// RabbitMQ, PostgreSQL and Redis have certificates of a private authority, and require client certificates.
+/// RabbitMQ, PostgreSQL and Redis have certificates from a private CA, and require client certificates.
 @Suite("TLS connections of services", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ServiceTLSTests {
     /// Servers with TLS, and a system that uses them.
@@ -15,18 +15,18 @@ struct ServiceTLSTests {
         let redis: ExtraServer
         let system: TestSystem
 
-        /// The settings of the services.
+        /// Returns the environment variables for a service.
         /// - Parameters:
-        ///   - host: the servers' name.
-        ///   - authority: the folder of the trusted authority.
-        ///   - certificate: the client certificate's file without `.pem`; nil for none.
+        ///   - host: the host name of the servers.
+        ///   - authority: the folder of the trusted CA.
+        ///   - certificate: the file name of the client certificate without `.pem`, or nil for no certificate.
         func settings(
             host: String = "localhost", authority: String = "authority", certificate: String? = "client"
         ) -> [String: String] {
             let servers = privateServers.servers
             var all = [
                 "AMQP_URL": "amqps://guest:guest@\(host):\(servers.amqpsPort)/\(system.name)",
-                // libpq verifies the host name too, because an authority is set.
+                // libpq also verifies the host name, because a CA is configured.
                 "DATABASE_URL": "postgres://postgres@\(host):\(servers.postgresPort)/\(system.name)",
                 "REDIS_URL": "rediss://\(host):\(redis.port)",
                 "TLS_CA_FILE": "\(folder)/\(authority)/ca.pem",
@@ -100,7 +100,7 @@ struct ServiceTLSTests {
                     environment: settings.merging(["FAST_RETRY": "1"]) { $1 })
                 return (result.status, result.errors)
             }
-            // The doctor reports the services that don't run.
+            // The status is 1 because the doctor connects, and reports the services that are not running.
             #expect(try await doctor(fixture.settings()).status == 1)
             let refused = try await doctor(fixture.settings(authority: "stranger"))
             #expect(refused.status == 4)

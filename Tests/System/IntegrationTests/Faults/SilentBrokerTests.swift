@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A silent broker", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct SilentBrokerTests {
-    @Test("a client that keeps publishing drops its connection, and goes on when the broker is back")
+    @Test("a client that keeps publishing drops its connection, and continues when the broker is back")
     func steadyPublisher() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var url = try #require(URLComponents(string: system.amqpURL))

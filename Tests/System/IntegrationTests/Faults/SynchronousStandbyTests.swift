@@ -4,7 +4,7 @@ import Testing
 
 @Suite("A synchronous standby", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct SynchronousStandbyTests {
-    @Test("a commit that the standby lacks is neither acknowledged nor visible, whatever times out")
+    @Test("a commit that the standby lacks is neither acknowledged nor visible, even after a timeout")
     func commitWaits() async throws {
         try await PrivateServers.with("standby-away", only: "postgres") { privateServers in
             let url = privateServers.servers.databaseURL("bookings")
@@ -18,7 +18,7 @@ struct SynchronousStandbyTests {
                 url: url, applicationName: "tests", statementTimeout: .seconds(1), connectSeconds: 60)
             for isTransaction in [false, true] {
                 let before = try await reader.query(waiting)[0].int(0)
-                // On a slow machine the time may be over before the commit.
+                // On a slow machine, the timeout may expire before the commit begins, so the insert is retried.
                 try await eventually("one more commit waits for the standby") {
                     let error = await #expect(throws: PostgresError.self) {
                         try await insert(by: writer, isTransaction: isTransaction)

@@ -5,11 +5,11 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("A replica that can't work", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("An unhealthy replica", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct UnhealthyReplicaTests {
     enum Outage: CaseIterable { case refusing, silent }
 
-    /// Starts a replica that reaches its server through an address of its own, and then cuts it off.
+    /// Starts a replica that reaches its database through a proxy address, and then cuts the replica off.
     private func startCutOff(
         _ service: String, _ outage: Outage, _ system: TestSystem
     ) async throws -> (replica: ServiceProcess, address: MovingAddress) {
@@ -23,7 +23,9 @@ struct UnhealthyReplicaTests {
         return (replica, address)
     }
 
-    @Test("booking-intake keeps its requests while it is alone, then gives them to another", arguments: Outage.allCases)
+    @Test(
+        "booking-intake keeps its requests until another replica starts, then requeues them", arguments: Outage.allCases
+    )
     func bookings(_ outage: Outage) async throws {
         try await TestSystem.with(["pricing"]) { system in
             let (unhealthy, address) = try await startCutOff("booking-intake", outage, system)
@@ -35,7 +37,7 @@ struct UnhealthyReplicaTests {
 
             let healthy = try system.start("booking-intake")
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 5 }
-            // This answer needs every consumer of requests to confirm that it holds none.
+            // This reply is sent only after every consumer of requests has confirmed that it holds no request.
             #expect(try await shop.answers(to: [cancellation]).map(\.code) == [.notFound])
             for replica in [unhealthy, healthy] {
                 #expect(!replica.logged.contains("message failed") && !replica.logged.contains("quarantining messages"))
@@ -51,7 +53,7 @@ struct UnhealthyReplicaTests {
         }
     }
 
-    @Test("stats gives its events to another replica, and each counts once", arguments: Outage.allCases)
+    @Test("stats requeues its events for another replica, and each event counts once", arguments: Outage.allCases)
     func statistics(_ outage: Outage) async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let (unhealthy, address) = try await startCutOff("stats", outage, system)
@@ -87,7 +89,7 @@ struct UnhealthyReplicaTests {
         }
     }
 
-    @Test("a frozen replica holds few requests, also after a backlog")
+    @Test("a frozen replica holds few requests, even after a backlog")
     func frozen() async throws {
         try await TestSystem.with(["pricing"]) { system in
             let shop = try Shop(system)
@@ -103,7 +105,8 @@ struct UnhealthyReplicaTests {
                 try shop.look(at: QueueName.requests)?.messages ?? 0 >= 200 - 32
             }
             intake.signal(SIGCONT)
-            // The prefetch grows now. A second consumer would be a cancelled consumer that still holds requests.
+            // The backlog makes the prefetch grow. If a second consumer appeared, it would be a cancelled consumer that
+            // still holds requests.
             var counts = (messages: Int.max, consumers: 0)
             let deadline = ContinuousClock.now + .hang
             while counts.messages > 0, counts.consumers < 2, .now < deadline {

@@ -5,8 +5,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// The web page of the dead letters: who may do what there, and what it does.
-@Suite("The page of the dead letters", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+/// Access control and actions of the dead-letter web page.
+@Suite("The dead-letter page", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct DeadLetterPageTests {
     private static let token = "the token of these tests"
 
@@ -24,7 +24,7 @@ struct DeadLetterPageTests {
 
     private func ids(_ system: TestSystem, _ count: Int) async throws -> [String] {
         try await eventually("\(count) letters") { try await system.deadLetters().count == count }
-        // By what they were published as.
+        // Sorts the letter ids by the message ids with which the letters were published.
         let letters = try await system.deadLetters().map {
             ($0["message_id"] as? String ?? "", $0["id"] as? String ?? "")
         }
@@ -47,7 +47,7 @@ struct DeadLetterPageTests {
         return ["Cookie": String(cookie.prefix { $0 != ";" })]
     }
 
-    @Test("answers HEAD like GET, names the methods of a path, and knows this machine in IPv6")
+    @Test("handles HEAD like GET, lists a path's allowed methods, and recognizes IPv6 loopback hosts")
     func methods() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             let replica = system.replicas(of: "dead-letter")[0]
@@ -67,7 +67,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("without a token nothing can be changed, and only this machine reads")
+    @Test("without a token, the page is read-only and available only to the local machine")
     func noToken() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             try await publish(system, "no JSON", id: "1", error: "no")
@@ -76,7 +76,7 @@ struct DeadLetterPageTests {
             let open = try system.start("dead-letter", environment: ["HTTP_HOST": "0.0.0.0"])
             try await system.ready()
             #expect(try await local.ask("/letters/\(id)").body.contains("no JSON"))
-            // A name of somebody else's that was pointed here, and a proxy that passes on what comes from anywhere.
+            // Refuses a foreign host name that resolves to this machine (DNS rebinding), and proxied requests.
             for headers in [["Host": "evil.example"], ["X-Forwarded-For": "192.0.2.1"], ["Forwarded": "for=192.0.2.1"]]
             {
                 #expect(try await local.ask("/letters/\(id)", headers: headers).status == 403)
@@ -96,7 +96,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("a login opens every replica; forms of others are refused; guesses are slowed down")
+    @Test("a login is valid on every replica; forged forms are refused; token guesses are throttled")
     func access() async throws {
         try await TestSystem.with(["dead-letter"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             try await publish(system, "no JSON", id: "1", error: "no")
@@ -147,7 +147,7 @@ struct DeadLetterPageTests {
             for _ in 0..<3 {
                 #expect(try await first.ask("/login", form: ["name": "x", "token": "a guess"]).status == 401)
             }
-            // The wait doubles with each guess, so even a slow guesser meets it.
+            // The delay doubles with each guess, so even a slow client is eventually throttled.
             try await eventually("the guesser has to wait") {
                 let slow = try await first.ask("/login", form: ["name": "x", "token": "a guess"])
                 return slow.status == 429 && slow.headers["retry-after"] != nil
@@ -159,7 +159,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("behind a trusted proxy each visitor waits for wrong tokens of their own")
+    @Test("behind a trusted proxy, wrong tokens are throttled separately for each client address")
     func proxy() async throws {
         let environment = ["HTTP_ADMIN_TOKEN": Self.token, "HTTP_TRUSTED_PROXIES": "10.0.0.0/8, 127.0.0.1"]
         try await TestSystem.with(["dead-letter"], environment: environment) { system in
@@ -171,7 +171,7 @@ struct DeadLetterPageTests {
             }
             for _ in 0..<3 { #expect(try await logIn("a guess", by: "192.0.2.1") == 401) }
             #expect(replica.logged.contains("address=192.0.2.1"))
-            // What the visitor says stands first, and what proxies within add stands last.
+            // In X-Forwarded-For, addresses supplied by the client come first, and internal proxies come last.
             try await eventually("that visitor has to wait, also with the right token") {
                 for _ in 0..<3 { _ = try await logIn("a guess", by: "192.0.2.1") }
                 return try await logIn(Self.token, by: "192.0.2.9, 192.0.2.1, 10.1.2.3") == 429
@@ -179,13 +179,13 @@ struct DeadLetterPageTests {
             for chain in ["192.0.2.2", "192.0.2.1, 192.0.2.3:4711", "[2001:db8::1]:80", "unknown"] {
                 #expect(try await logIn(Self.token, by: chain) == 303)
             }
-            // The page's own paths are the only ones that a proxy gets.
+            // A proxied request can reach only the page's own paths.
             let metrics = try await replica.ask("/metrics", headers: ["X-Forwarded-For": "192.0.2.1"])
             #expect(metrics.status == 404 && !metrics.body.contains("caramelo_"))
         }
     }
 
-    @Test("text from other systems stays text on every page")
+    @Test("text from other systems is escaped on every page")
     func hostile() async throws {
         try await TestSystem.with(["dead-letter"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             let script = "</textarea></pre><script>alert(1)</script>"
@@ -216,7 +216,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("edit, replay, discard and undo do what the command line shows then")
+    @Test("the command line shows the effects of edit, replay, discard and undo on the page")
     func actions() async throws {
         let services = ["booking-intake", "pricing", "dead-letter"]
         try await TestSystem.with(services, environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
@@ -251,7 +251,7 @@ struct DeadLetterPageTests {
             let invalid = try await replica.ask(
                 editor, form: ["form": token, "action": "x", "do": "keep", "body": "four"], headers: session)
             #expect(invalid.status == 400)
-            // Twice, as when somebody loads the page again.
+            // Submits the form twice, as a page reload does.
             for _ in 0..<2 { #expect(try await replica.ask(editor, form: edit, headers: session).status == 303) }
             let download = try await replica.ask("/letters/\(ids[0])/body", headers: session)
             #expect(download.headers["content-length"] == "12")
@@ -293,7 +293,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("for nonsense a page says what is wrong")
+    @Test("an invalid request gets an error page")
     func invalidRequests() async throws {
         try await TestSystem.with(["dead-letter"], environment: ["HTTP_ADMIN_TOKEN": Self.token]) { system in
             let replica = system.replicas(of: "dead-letter")[0]
@@ -309,7 +309,7 @@ struct DeadLetterPageTests {
         }
     }
 
-    @Test("while the broker is unavailable, a page says so")
+    @Test("the page reports that the broker is unavailable")
     func brokerUnavailable() async throws {
         try await PrivateServers.with("page", only: "rabbitmq") { privateServers in
             let environment = ["HTTP_ADMIN_TOKEN": Self.token]

@@ -17,7 +17,7 @@ extension DeadLetterTests {
         return ClientMessage("booking.request", Array(body.utf8))
     }
 
-    /// What comes after a word in an output.
+    /// Returns the word that follows `text` in `output`.
     private func word(after text: String, in output: String) -> String {
         output.components(separatedBy: text).dropFirst().first.map { String($0.prefix { !$0.isWhitespace }) } ?? ""
     }
@@ -71,7 +71,7 @@ extension DeadLetterTests {
     }
 
     @Test(
-        "bodies that were fixed in a file are imported as edits, and others skipped with the reason")
+        "bodies fixed in a file are imported as edits, and the others are skipped with a reason")
     func fixedFile() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             let requests = (0..<30).map { _ in SampleRequest() }

@@ -6,7 +6,7 @@ import Testing
 
 /// Replays that are interrupted in various ways.
 extension DeadLetterTests {
-    /// Letters that take effect when they are replayed.
+    /// Stores `count` dead letters whose replay succeeds.
     private func addLetters(_ count: Int, _ system: TestSystem) async throws {
         let requests = (0..<count).map { _ in SampleRequest() }
         try await system.client.publish(
@@ -34,7 +34,7 @@ extension DeadLetterTests {
         return (result.status, result.output + result.errors)
     }
 
-    @Test("a canary goes on when the broker was killed, and dead-letter with it")
+    @Test("a canary replay continues after the broker is killed, alone or together with dead-letter")
     func brokerKilled() async throws {
         try await PrivateServers.with("letters", only: "rabbitmq") { privateServers in
             try await TestSystem.with([], servers: privateServers.servers) { system in
@@ -57,11 +57,11 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("Ctrl-C stops a replay, which can be resumed; without its command line it goes on")
+    @Test("Ctrl-C stops a replay, which can be resumed; if the command is killed, the replay continues")
     func interrupted() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             try await addLetters(100, system)
-            /// Ends the command with a signal when something has taken effect.
+            /// Starts a replay, and signals the command once more than `alreadyReplayed` letters have been replayed.
             func replay(until signal: String, _ alreadyReplayed: Int) async throws -> (status: Int32, output: String) {
                 try await shell(
                     system,
@@ -88,7 +88,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("a replay goes on by itself when the services' connections break")
+    @Test("a replay continues automatically after the services' connections are closed")
     func connectionsClosed() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"], isLong: true) { system in
             try await addLetters(400, system)
@@ -106,7 +106,7 @@ extension DeadLetterTests {
                         let id = (connection["name"] as? String)?.addingPercentEncoding(
                             withAllowedCharacters: .alphanumerics)
                     else { continue }
-                    // It may have gone meanwhile.
+                    // The connection may have closed in the meantime.
                     _ = try? await system.broker("DELETE", "connections/\(id)")
                     closed.insert(name)
                 }
@@ -118,7 +118,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("letters whose queue was deleted are open again, which says why")
+    @Test("replayed letters are reopened if their queue is deleted, and their history shows the timeout")
     func queueDeleted() async throws {
         try await TestSystem.with(["dead-letter"], isLong: true) { system in
             try await addLetters(3, system)
@@ -134,7 +134,7 @@ extension DeadLetterTests {
             #expect(replay.line.contains("stopped") && replay.line.contains("had no result"))
             let id = try await letters(system).first?["id"] as? String ?? ""
             #expect(try await command(system, "show", id).contains("timed out after 1 min"))
-            // Now somebody is there.
+            // With a consumer on the queue, the replay succeeds.
             try system.start("booking-intake")
             try await system.ready()
             let again = try await command(system, "replay", "--reason", "was_away")
@@ -143,7 +143,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("an editor changes a body; what is not valid is not kept, and undo reverts it")
+    @Test("a body can be changed in an editor; an invalid body is not saved, and undo reverts the edit")
     func editor() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             var request = SampleRequest()
@@ -170,7 +170,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("what was exported is the same where it is imported, and is there once")
+    @Test("exported letters are imported unchanged, and a second import adds no duplicates")
     func exportAndImport() async throws {
         let file = TestEnvironment.folder + "/\(UUID().uuidString).jsonl"
         var exported: [[String: Any]] = []

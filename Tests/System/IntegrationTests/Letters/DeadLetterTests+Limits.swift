@@ -4,9 +4,9 @@ import CarameloContract
 import CarameloSupport
 import Testing
 
-/// What must not happen to letters.
+/// Safeguards against discarding or losing letters by accident.
 extension DeadLetterTests {
-    @Test("a dry run of an operation that has none is refused, and changes nothing")
+    @Test("a dry run is refused, and changes nothing, if the operation does not support dry runs")
     func noDryRun() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             try await system.client.publish([makeLetter(Array("no JSON".utf8), reason: "x")], timeout: .hang)
@@ -25,7 +25,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("at the limit of their queue a service waits with new letters, and none is lost")
+    @Test("when the dead-letter queue is full, a service holds back new letters, and none is lost")
     func fullQueue() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
             func limit() async throws -> Int? {
@@ -40,7 +40,7 @@ extension DeadLetterTests {
             let intake = try system.start("booking-intake")
             var raw = try RawChannel(system.amqpURL)
             var sent = 0
-            // A quorum queue tells its publishers a little late that it is full.
+            // A full quorum queue begins to refuse messages only after a short delay.
             try await eventually("a letter is refused") {
                 sent += 1
                 try raw.publish(Array("no JSON \(sent)".utf8), key: "booking.request")

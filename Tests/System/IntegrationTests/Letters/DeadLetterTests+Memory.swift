@@ -4,12 +4,12 @@ import CarameloContract
 import CarameloSupport
 import Testing
 
-/// More letters than there is memory for.
+/// Backlogs of letters that exceed the service's memory limit.
 extension DeadLetterTests {
     @Test(
         "letters wait while the memory is full, and are stored when others are resolved; none is lost")
     func memoryLimit() async throws {
-        // Two MiB are taken from the first letter on; the third has room for some 3,300.
+        // The first letter already takes 2 MiB. The third MiB holds about 3,300 letters.
         try await TestSystem.with(["dead-letter"], environment: ["DEAD_LETTER_MEMORY": "3"], isLong: true) { system in
             let letters = (0..<5_000).map {
                 makeLetter(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "not_json_object")
@@ -28,7 +28,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("only so many bytes of letters wait in the delay, headers included; the others stay in their queue")
+    @Test("delayed letters are limited in bytes, including headers; further letters stay in their queue")
     func backpressure() async throws {
         try await TestSystem.with(["dead-letter"], environment: ["DEAD_LETTER_MEMORY": "3"], isLong: true) { system in
             func waiting(in queue: String) async throws -> Int {
@@ -51,7 +51,7 @@ extension DeadLetterTests {
             try await system.client.publish(large, timeout: .hang)
             let service = try #require(system.replicas(of: "dead-letter").first)
             try await eventually("it says so") { try await service.ask("/readyz").body.contains("it is full") }
-            // Three MiB have room for 31 of them at most.
+            // At most 31 of the 60 large letters fit into 3 MiB.
             try await eventually("the others stay") { try await waiting(in: "dead-letters") >= 29 }
 
             _ = try await command(system, "discard", "--reason", "small", "--why", "a test")
@@ -60,7 +60,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("copies of an open letter take no room in the store")
+    @Test("duplicates of an open letter take no space in the store")
     func duplicates() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             let letter = makeLetter(Array("a repeated body".utf8), id: "same", reason: "not_json_object")

@@ -4,9 +4,9 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Letters that are copied to another broker.
+/// Migration of dead letters to another broker.
 extension DeadLetterTests {
-    @Test("letters move to another broker with what was done with them, once")
+    @Test("letters and their history are copied to another broker exactly once")
     func migrate() async throws {
         try await PrivateServers.with("old-broker", only: "rabbitmq") { privateServers in
             try await TestSystem.with([], servers: privateServers.servers) { old in
@@ -45,7 +45,7 @@ extension DeadLetterTests {
                     try await new.client.publish(
                         (0..<20).map { makeLetter([UInt8($0)], id: "new\($0)", reason: "new") }, timeout: .hang)
                     try await eventually("20 letters") { try await count(new) == 20 }
-                    // Interrupted at any time.
+                    // The migration may be interrupted at any point.
                     for delay in ["0.2", "0.5", "0.8"] {
                         _ = try await run(
                             "/usr/bin/timeout",
@@ -66,7 +66,7 @@ extension DeadLetterTests {
                     #expect(edited.contains("mended") && edited.contains("edited by Ana"), "\(edited)")
                     _ = try await command(new, "undo", "--letter", all[0])
                     #expect(!(try await command(new, "show", all[0]).contains(#""mended""#)))
-                    // Both, since they were discarded together.
+                    // Restores both letters, because one action discarded them.
                     #expect(try await command(new, "undo", "--letter", all[1]).contains("2"))
                     #expect(try await count(new) == 20 + 701 - 5)
                     #expect(try await command(new, "replay", "--list").contains("finished"))

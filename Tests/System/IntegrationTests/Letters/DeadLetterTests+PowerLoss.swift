@@ -3,10 +3,10 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// All servers lose their power, and what was not on their disks.
+/// All servers lose power, and with it all data that was not yet on disk.
 extension DeadLetterTests {
     @Test(
-        "letters, and what was done with them, outlast a loss of power, also right after a compaction",
+        "letters and their history survive a power loss, even right after a compaction",
         .enabled(if: geteuid() == 0, "unsupported: needs root, to mount a file system"))
     func power() async throws {
         try await PrivateServers.with("power", hasPowerCuts: true) { privateServers in
@@ -25,7 +25,7 @@ extension DeadLetterTests {
                     try await system.ready()
                 }
                 try await addLetters(0..<30)
-                // The vhost and its queues are older than a minute when a real machine fails.
+                // In a real failure, the vhost and its queues would be older than a minute, and so already on disk.
                 try await privateServers.start()
                 for round in 1...3 {
                     try await addLetters(round * 100..<round * 100 + 10)

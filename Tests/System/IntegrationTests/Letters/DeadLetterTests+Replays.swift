@@ -6,13 +6,13 @@ import Foundation
 import Testing
 
 extension DeadLetterTests {
-    @Test("what fails again stops the replay at once, without retries")
+    @Test("a letter that fails again stops the replay at once, without retries")
     func failsAgain() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             try await system.client.publish(
                 (0..<10).map { makeLetter(Array("no JSON \($0)".utf8), reason: "retries_exhausted") },
                 timeout: .hang)
-            // Unknown, which would be tried again later.
+            // Outside a replay, this cancellation of an unknown booking would be retried later.
             let cancel = Array(#"{"request_id": "nobody"}"#.utf8)
             try await system.client.publish(
                 makeLetter(cancel, reason: "was_tried", key: "booking.cancel"), timeout: .hang)
@@ -33,7 +33,7 @@ extension DeadLetterTests {
     }
 
     @Test(
-        "a replay survives the deaths of dead-letter and of the services that handle its letters; nothing is booked twice"
+        "a replay survives crashes of dead-letter and of the consuming services, and books nothing twice"
     )
     func replayDuringCrashes() async throws {
         try await TestSystem.with(Self.services) { system in
@@ -74,7 +74,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("equal messages without an id are letters of their own; export and import keep them whole")
+    @Test("identical messages without an id are separate letters, which export and import preserve in full")
     func identicalMessages() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
             var channel = try RawChannel(system.amqpURL)
@@ -105,7 +105,7 @@ extension DeadLetterTests {
             #expect((headers?["b"] as? [String: Any])?["bytes"] as? String == "Af8=")
             #expect((headers?["double"] as? [String: Any])?["double"] as? String == "0.5")
             #expect(headers?["on"] as? Bool == true)
-            // These are known.
+            // The store already has these letters, so the import adds none.
             let file = TestEnvironment.folder + "/\(system.name).jsonl"
             try lines.write(toFile: file, atomically: true, encoding: .utf8)
             let imported = try await run(

@@ -5,16 +5,16 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Compaction deletes expired letters with their stream, and must lose none of the others.
+/// Compaction removes expired letters by deleting their stream, and must not lose any other letter.
 extension DeadLetterTests {
-    /// The streams with dead letters.
+    /// Returns the names of the streams that store dead letters.
     func storeStreams(_ system: TestSystem) async throws -> [String] {
         let queues = try await system.broker("GET", "queues/\(system.name)") as? [[String: Any]] ?? []
         return queues.filter { $0["type"] as? String == "stream" }.compactMap { $0["name"] as? String }
             .filter { $0.hasPrefix("dead-letter.store.") }
     }
 
-    /// Writes a record that letters were discarded a year ago.
+    /// Writes a record that marks the letters as discarded a year ago.
     func discardLongAgo(_ ids: [String], _ system: TestSystem) async throws {
         var channel = try RawChannel(system.amqpURL)
         var record = AMQPMessage(
@@ -26,15 +26,15 @@ extension DeadLetterTests {
             "caramelo-record": .text("discard"), "caramelo-record-id": .text(UUID().uuidString), "by": .text("Ana"),
             "why": .text("old"), "at": .text("2025-11-21T10:00:00.000Z"),
         ]
-        // During a compaction one of the streams may be gone or closed.
+        // During a compaction, one of the streams may be deleted or sealed.
         for store in try await storeStreams(system) { try channel.publish(record, to: "", key: store) }
         channel.close()
     }
 
     func id(_ letter: [String: Any]) -> String { letter["id"] as? String ?? "" }
 
-    /// Waits until so many letters are open for every replica. They answer in turn, and one may have read less than
-    /// another.
+    /// Waits until every replica reports the given number of open letters. The replicas reply in turn, and a replica
+    /// may lag behind the others in reading the store.
     func wait(for letters: Int, _ system: TestSystem) async throws {
         try await eventually("\(letters) letters") {
             for _ in 0..<3 where try await count(system) != letters { return false }
@@ -139,7 +139,7 @@ extension DeadLetterTests {
                     if round.isMultiple(of: 3) { try await privateServers.act("start", "rabbitmq") }
                     try await eventually("they are resolved") {
                         if try await letters(system, "--wait", "\(hangSeconds)").count <= open.count { return true }
-                        // What came into a stream that was sealed counts nowhere.
+                        // A record that is written to a sealed stream is ignored, so the record is written again.
                         try await discardLongAgo(expired, system)
                         return false
                     }

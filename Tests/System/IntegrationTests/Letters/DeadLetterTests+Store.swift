@@ -5,7 +5,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// Whatever a letter is like, and whatever the broker would do with it, the store keeps it.
+/// The store keeps every letter, regardless of the letter's content and of the broker's limits.
 extension DeadLetterTests {
     private static let stream: AMQPTable = ["x-queue-type": .text("stream")]
 
@@ -20,7 +20,7 @@ extension DeadLetterTests {
         return connection
     }
 
-    @Test("a letter that says of itself that it is an AMQP 1.0 message is kept and replayed like any other")
+    @Test("a letter that claims to be an AMQP 1.0 message is stored and replayed like any other")
     func amqp10() async throws {
         try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
             var channel = try RawChannel(system.amqpURL)
@@ -41,7 +41,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("a large letter is kept, and not sent to a service that would not take it")
+    @Test("a large letter is stored, but is not replayed to a service that would refuse it")
     func large() async throws {
         try await TestSystem.with(["dead-letter", "dead-letter"]) { system in
             var channel = try RawChannel(system.amqpURL)
@@ -73,11 +73,11 @@ extension DeadLetterTests {
     }
 
     @Test(
-        "a message that the broker no longer accepts delays no other, and is stored in parts")
+        "a message above the broker's new size limit delays no other message, and is stored in parts")
     func tooLargeForTheBroker() async throws {
         try await PrivateServers.with("smaller", only: "rabbitmq") { privateServers in
             try await TestSystem.with([], servers: privateServers.servers) { system in
-                // It declares the queues.
+                // dead-letter declares the queues.
                 try system.start("dead-letter")
                 try await system.ready()
                 var channel = try RawChannel(system.amqpURL)
@@ -86,7 +86,7 @@ extension DeadLetterTests {
                     let queue = "queues/\(system.name)/booking-intake.requests"
                     return (try await system.broker("GET", queue) as? [String: Any])?["messages"] as? Int == 1
                 }
-                // As an upgrade does; the second is for RabbitMQ 4.
+                // Lowers the size limit, as a broker upgrade does. The second call is for RabbitMQ 4.
                 try await TestEnvironment.evaluate(
                     "application:set_env(rabbit, max_message_size, 2000000), persistent_term:put(max_message_size, 2000000).",
                     in: privateServers.folder)
@@ -100,7 +100,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("a letter that was returned to its queue often is kept, once, before the broker drops it")
+    @Test("a letter that was requeued many times is stored once, before the broker drops it")
     func returnedOften() async throws {
         try await TestSystem.with([]) { system in
             try system.start("dead-letter")
@@ -125,7 +125,7 @@ extension DeadLetterTests {
             let letter = try #require(try await letters(system).first)
             #expect(letter["queue"] as? String == "elsewhere")
             #expect(try await command(system, "show", "\(letter["id"] ?? "")").contains("theirs"))
-            // Nothing goes round for ever.
+            // The republished message does not loop forever.
             try await eventually("an empty queue") {
                 let queue = try await system.broker("GET", "queues/\(system.name)/dead-letters") as? [String: Any]
                 return queue?["messages"] as? Int == 0
@@ -133,7 +133,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("the store of an earlier version moves into one of this version, with all that was done")
+    @Test("a store in an earlier format is migrated, including its edits and discards")
     func earlierFormat() async throws {
         try await TestSystem.with([]) { system in
             var channel = try RawChannel(system.amqpURL)
@@ -184,7 +184,7 @@ extension DeadLetterTests {
         }
     }
 
-    @Test("a quiet dead-letter holds no delivery for which the broker would end its channel")
+    @Test("an idle dead-letter service holds no delivery that would trigger the broker's consumer timeout")
     func quiet() async throws {
         try await PrivateServers.with("quiet", only: "rabbitmq") { privateServers in
             try await TestSystem.with([], servers: privateServers.servers) { system in
@@ -195,7 +195,8 @@ extension DeadLetterTests {
                 try await system.ready()
                 try await system.client.publish(makeLetter([1], reason: "was_away"), timeout: .hang)
                 try await eventually("the letter") { try await count(system) == 1 }
-                // Whoever holds one of a stream is ended, up to RabbitMQ 4.2.
+                // Up to RabbitMQ 4.2, the broker closes a channel that holds an unacknowledged stream delivery. This
+                // consumer waits until that timeout has taken effect, or for 15 s.
                 var channel = try RawChannel(system.amqpURL)
                 var entry = AMQPMessage(body: [1])
                 entry.messageID = "held"

@@ -8,10 +8,12 @@ struct DoctorTests {
     private struct Finding: Decodable {
         let subject: String
         let problem: String
+        /// The suggested fix. `mend` is the key in the JSON output.
         let mend: String
     }
 
-    /// A policy up to its definition. Its priority puts it above those of the broker's definitions.
+    /// The start of a policy's JSON, up to the value of `definition`. The priority overrides the policies in the
+    /// broker's definitions file.
     private static let policy =
         #"{"pattern": "^pricing.accepted$", "apply-to": "queues", "priority": 1, "definition": "#
 
@@ -36,8 +38,8 @@ struct DoctorTests {
         return found
     }
 
-    /// Waits until each of these is said: a subject, and a part of what is wrong with it. Statistics are some seconds
-    /// late.
+    /// Waits until the doctor reports each wanted finding, given as a subject and a substring of the problem. The
+    /// broker's statistics lag by a few seconds.
     private func expectFindings(_ wanted: [(String, String)], _ system: TestSystem) async throws {
         var last: [Finding] = []
         func missing() -> [(String, String)] {
@@ -50,7 +52,7 @@ struct DoctorTests {
         #expect(missing().isEmpty, "only: \(last.map { "\($0.subject) \($0.problem)" }.joined(separator: "\n"))")
     }
 
-    @Test("says so when all is well, finds what is set or made beside it, and is content when that is gone")
+    @Test("reports extra policies, bindings and consumers, and reports no problem once they are removed")
     func extraObjects() async throws {
         try await TestSystem.with(isLong: true) { system in
             let healthy = try await doctor(system)
@@ -73,7 +75,7 @@ struct DoctorTests {
             try await system.broker(
                 "PUT", "queues/\(vhost)/theirs",
                 #"{"durable": true, "arguments": {"x-dead-letter-exchange": "nowhere"}}"#)
-            // An upstream system's own queue, which is its own matter.
+            // The doctor must ignore a queue that belongs to an upstream system.
             try await system.broker("POST", "bindings/\(vhost)/e/booking_notifications/q/theirs", "{}")
             var raw = try RawChannel(system.amqpURL)
             try raw.consume("retry.1min")
@@ -92,7 +94,7 @@ struct DoctorTests {
             #expect(try await doctor(system).output.contains("Warning: The queue stats.old"))
 
             for address in try await findings(system).map(\.mend) where address.hasPrefix("curl") {
-                // As it is told, but with the user.
+                // Runs the suggested fix, with real credentials in place of USER.
                 let words = address.replacing("USER", with: "guest:guest").replacing("'", with: "").split(
                     separator: " ")
                 #expect(try await run("/usr/bin/curl", ["-fsS"] + words.dropFirst().map(String.init)).status == 0)
@@ -111,7 +113,7 @@ struct DoctorTests {
         }
     }
 
-    @Test("finds what is missing, or is otherwise than declared")
+    @Test("reports objects that are missing or differ from their declaration")
     func changed() async throws {
         try await TestSystem.with { system in
             let vhost = system.name
@@ -127,7 +129,7 @@ struct DoctorTests {
                 "PUT", "queues/\(vhost)/pricing.quotes",
                 #"{"durable": true, "arguments": {"x-queue-type": "quorum", "x-message-ttl": 5}}"#)
             try await system.broker("DELETE", "queues/\(vhost)/notifier.settled")
-            // RabbitMQ 4.3 takes no other queue that is not as declared: none may be transient.
+            // The queue is auto-delete instead of non-durable, because RabbitMQ 4.3 refuses non-durable queues.
             try await system.broker(
                 "PUT", "queues/\(vhost)/notifier.settled", #"{"durable": true, "auto_delete": true}"#)
 
@@ -140,7 +142,7 @@ struct DoctorTests {
                     ("exchange dead-letters", "is fanout, where topic and durable is declared"),
                     ("queue pricing.quotes", "x-message-ttl is 5, declared 30000"),
                     ("queue notifier.settled", "it is transient"),
-                    // RabbitMQ 4 says "classic" where nobody has set it.
+                    // RabbitMQ 4 reports "classic" if the queue type is not set.
                     ("queue notifier.settled", "x-queue-type is"), ("queue notifier.settled", "declared quorum"),
                     ("queue booking-intake.requests", "has no consumer"),
                     ("queue retry.3s", "1 expired message can't be dead-lettered"),
@@ -148,7 +150,7 @@ struct DoctorTests {
         }
     }
 
-    @Test("warns of a delivery limit that messages may reach, and not of one that protects them")
+    @Test("warns about a delivery limit only if the limit is too low")
     func limits() async throws {
         try await TestSystem.with { system in
             let policy = Self.policy + #"{"delivery-limit": "#
@@ -171,7 +173,7 @@ struct DoctorTests {
         }
     }
 
-    @Test("does without the broker's statistics, and says what it can't know then")
+    @Test("works without the broker's statistics, and says which checks are skipped")
     func noStatistics() async throws {
         try await PrivateServers.with("no-statistics", only: "rabbitmq") { privateServers in
             try await TestSystem.with(servers: privateServers.servers) { system in
@@ -187,7 +189,7 @@ struct DoctorTests {
         }
     }
 
-    @Test("tells wrong usage, and a broker that is unavailable or refuses, by its exit status")
+    @Test("has distinct exit statuses for usage errors and for a broker that is unreachable or refuses it")
     func statuses() async throws {
         try await TestSystem.with([]) { system in
             #expect(try await doctor(system, ["--nonsense"]).status == 2)

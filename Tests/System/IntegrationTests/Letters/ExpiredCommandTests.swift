@@ -3,7 +3,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@Suite("commands that expire in their queue", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Commands that expire in their queue", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ExpiredCommandTests {
     /// A reply queue as aio-pika names it.
     private static let replyQueue = "amq_5f0c2a9d7e3b41c68d2f90ab13c4e7d5"
