@@ -18,23 +18,23 @@ struct Backlog: Codable, Sendable {
     let parts: [Measurement.Part]
 
     /// Ends the services, publishes the requests, starts the services, and waits for all outcomes.
-    static func measure(_ requests: Int, _ stage: Stage, _ session: Session) async throws -> Backlog {
+    static func measure(_ requests: Int, _ testbed: Testbed, _ session: Session) async throws -> Backlog {
         session.log.line("Building up a backlog")
-        await stage.system.endServices()
+        await testbed.system.endServices()
         let batch = try await session.newBatch(rate: nil, count: requests)
-        let watching = Task {
+        let progressReporter = Task {
             while (try? await Task.sleep(for: .seconds(5))) != nil {
                 session.log.line("  \(NumberFormat.count(batch.counts.confirmed)) of \(NumberFormat.count(requests))")
             }
         }
-        defer { watching.cancel() }
+        defer { progressReporter.cancel() }
         try await session.publish(batch)
-        watching.cancel()
+        progressReporter.cancel()
         session.log.line("Starting the services")
-        let start = steadyNow
-        try stage.start()
-        var recorder = PartsRecorder(stage.parts)
-        try await session.waitForOutcomes(of: batch) { recorder.look() }
+        let start = monotonicNow
+        try testbed.start()
+        var recorder = PartsRecorder(testbed.parts)
+        try await session.waitForOutcomes(of: batch) { recorder.sample() }
         return Backlog(batch.journal, startedAt: start, recorder.parts(requests: requests))
     }
 
@@ -45,15 +45,15 @@ struct Backlog: Codable, Sendable {
         let first = times.first ?? start
         let last = times.last ?? start
         func seconds(_ from: UInt64, _ to: UInt64) -> Double { Double(max(to, from) - from) / 1e9 }
-        let pace = { (count: Int, from: UInt64, to: UInt64) in Double(count) / max(seconds(from, to), 1e-9) }
+        let throughput = { (count: Int, from: UInt64, to: UInt64) in Double(count) / max(seconds(from, to), 1e-9) }
         tenths = (0..<10).compactMap { tenth in
             let from = times.count * tenth / 10
             let to = times.count * (tenth + 1) / 10 - 1
-            return to > from ? pace(to - from, times[from], times[to]) : nil
+            return to > from ? throughput(to - from, times[from], times[to]) : nil
         }
         secondsToFirst = seconds(start, first)
         self.seconds = seconds(start, last)
-        outcomesPerSecond = pace(times.count, start, last)
+        outcomesPerSecond = throughput(times.count, start, last)
         evenness = (tenths.last ?? 0) / max(tenths.first ?? 0, 1e-9)
         isComplete = times.count == journal.arrived.count && journal.rejected == 0
         self.parts = parts

@@ -166,26 +166,28 @@ struct Bench: LongRun {
         let groups = scaling ? try ControlGroups.find() : nil
         if dryRun { return }
         let against = against.map(BrokerAddresses.url(ofOption:))
-        if let against, !yes { try askForYes(against) }
+        if let against, !yes { try requireConfirmation(against) }
         let log = ProgressLog(to: json ? .error : .standard)
         if why {
             let disturbances = try await finish(log) {
                 try await WhyRun(rate: rates.perSecond[0], seconds: seconds, log: log).run()
             }
-            try show(disturbances, "why", page: disturbances.page, log) { disturbances.write(to: .standard) }
+            try writeReport(disturbances, "why", page: disturbances.page, log) { disturbances.write(to: .standard) }
             guard disturbances.isComplete else { throw ExitCode(1) }
             return
         }
         let results = try await finish(log) {
-            if let against { return try await DeploymentRun(plan: self, amqpURL: against, log: log).run() }
-            if let groups { return try await ScalingRun(plan: self, groups: groups, log: log).run() }
-            return try await PrivateRun(plan: self, log: log).run()
+            if let against { return try await DeploymentRun(options: self, amqpURL: against, log: log).run() }
+            if let groups { return try await ScalingRun(options: self, groups: groups, log: log).run() }
+            return try await PrivateRun(options: self, log: log).run()
         }
-        try show(results, scaling ? "scaling" : "bench", page: results.page, log) { results.write(to: .standard) }
+        try writeReport(results, scaling ? "scaling" : "bench", page: results.page, log) {
+            results.write(to: .standard)
+        }
         guard results.isComplete else { throw ExitCode(1) }
     }
 
-    private func askForYes(_ url: String) throws {
+    private func requireConfirmation(_ url: String) throws {
         func scripts(_ kinds: [LoadKind], _ option: Int, times: Int = 1) -> [Script] {
             kinds.map { Script($0, first: 0, count: $0.outcomes(forOption: option) * times) }
         }
@@ -209,7 +211,7 @@ struct Bench: LongRun {
         throw ExitCode(2)
     }
 
-    private func show(
+    private func writeReport(
         _ value: some Encodable, _ name: String, page: Page, _ log: ProgressLog, table: () -> Void
     ) throws {
         let folder = URL(filePath: report)

@@ -26,51 +26,51 @@ final class Catalog: Sendable {
     func schedule(_ new: [FlightSchedule]) async throws {
         // First, so that an interrupted run cancels them, too.
         flights.withLock { $0 += new.map(\.flightID) }
-        _ = try await each(new) { try await self.ask($0) }
+        _ = try await concurrentMap(new) { try await self.ask($0) }
     }
 
     /// Cancels all flights, with their bookings.
     /// - Returns: the number of those that may still be on sale.
     func cancelFlights() async -> Int {
         let ids = flights.withLock { $0 }
-        let left = try? await each(ids) { id in
+        let stillOnSale = try? await concurrentMap(ids) { id in
             guard
                 case .failed(let refusal) = try await self.client.ask(FlightCancel(flightID: id), timeout: Self.timeout)
             else { return false }
             return refusal.code != .unknownFlight
         }
-        return left?.count { $0 } ?? ids.count
+        return stillOnSale?.count { $0 } ?? ids.count
     }
 
     /// What the system has counted. The report follows the outcomes, so this waits a minute at most for `expected`.
     func tally(expecting expected: Tally) async throws -> Tally {
-        let seats = try await each(flights.withLock { $0 }) { id in
+        let seats = try await concurrentMap(flights.withLock { $0 }) { id in
             let flight = try await self.ask(FlightQuery(flightID: id))
             // A checkout that did not use its hold counts twice, which fails the run.
             return flight.seatsTaken + (flight.seatsHeld ?? 0)
         }
-        let end = ContinuousClock.now + Self.timeout
+        let deadline = ContinuousClock.now + Self.timeout
         while true {
-            let reports = try await each(destinations) { try await self.ask(ReportQuery(destination: $0)) }
+            let reports = try await concurrentMap(destinations) { try await self.ask(ReportQuery(destination: $0)) }
             let cancelled = reports.reduce(0) { $0 + $1.bookingsCancelled }
             let tally = Tally(
                 bookings: reports.reduce(cancelled) { $0 + $1.bookingsConfirmed }, cancellations: cancelled,
                 seats: seats.reduce(0, +))
-            let isThere = tally.bookings >= expected.bookings && tally.cancellations >= expected.cancellations
-            if isThere || ContinuousClock.now > end { return tally }
+            let hasCaughtUp = tally.bookings >= expected.bookings && tally.cancellations >= expected.cancellations
+            if hasCaughtUp || ContinuousClock.now > deadline { return tally }
             try await Task.sleep(for: .milliseconds(500))
         }
     }
 
-    private func ask<Question: Answerable>(_ question: Question) async throws -> Question.Reply {
-        switch try await client.ask(question, timeout: Self.timeout) {
+    private func ask<Request: Answerable>(_ request: Request) async throws -> Request.Reply {
+        switch try await client.ask(request, timeout: Self.timeout) {
         case .answered(let reply): return reply
-        case .failed(let refusal): throw TestFailure("\(Question.routingKey) was refused: \(refusal)")
+        case .failed(let refusal): throw TestFailure("\(Request.routingKey) was refused: \(refusal)")
         }
     }
 
     /// Works on 64 items at a time, and returns the results in any order.
-    private func each<Item: Sendable, Value: Sendable>(
+    private func concurrentMap<Item: Sendable, Value: Sendable>(
         _ items: [Item], _ work: @escaping @Sendable (Item) async throws -> Value
     ) async throws -> [Value] {
         try await withThrowingTaskGroup(of: Value.self) { group in

@@ -8,7 +8,7 @@ import Foundation
 ///
 /// Its queues are temporary: the user `operator` may declare no others, and so none stays even if the run is killed.
 struct DeploymentRun: Sendable {
-    let plan: Bench
+    let options: Bench
     let amqpURL: String
     let log: ProgressLog
 
@@ -18,10 +18,10 @@ struct DeploymentRun: Sendable {
         let result: Result<Results, any Error>
         do { result = .success(try await measure(session)) } catch { result = .failure(error) }
         // In a task of its own, because this one may be cancelled.
-        let left = await Task { await cancelEverything(session) }.value
+        let remaining = await Task { await cancelEverything(session) }.value
         await session.close()
-        guard left.flights == 0, left.bookings == 0 else {
-            let what = "\(left.bookings) bookings and \(left.flights) flights of \(session.requests.prefix)"
+        guard remaining.flights == 0, remaining.bookings == 0 else {
+            let what = "\(remaining.bookings) bookings and \(remaining.flights) flights of \(session.requests.prefix)"
             throw TestFailure("\(what) could not be cancelled")
         }
         return try result.get()
@@ -30,7 +30,7 @@ struct DeploymentRun: Sendable {
     private func measure(_ session: Session) async throws -> Results {
         var results = Results(.init(replicas: nil, stored: nil, deployment: amqpURL))
         try await session.catalog.createDestinations()
-        try await LoadRun(plan: plan, log: log).run(session, raw: nil, into: &results)
+        try await LoadRun(options: options, log: log).run(session, raw: nil, into: &results)
         try await results.compare(with: [session])
         return results
     }
@@ -39,7 +39,7 @@ struct DeploymentRun: Sendable {
         log.line("Cancelling the flights and bookings")
         let flights = await session.catalog.cancelFlights()
         let observer = Observer(session.client, Translator(zone: .gmt))
-        let left = await observer.cancel(session.ids(), by: session.client)
-        return (flights, left.intersection(session.ids(onlyConfirmed: true)).count)
+        let remaining = await observer.cancel(session.ids(), by: session.client)
+        return (flights, remaining.intersection(session.ids(onlyConfirmed: true)).count)
     }
 }

@@ -13,12 +13,12 @@ struct FlightSearch: Codable, Sendable {
 
     /// Measures with one block of flights, and then with `flights`. The database contains no other flights.
     static func measure(among flights: Int, searches: Int, _ log: ProgressLog) async throws -> [FlightSearch] {
-        let stage = try await Stage(replicas: 1)
-        let client = try BookingClient(url: stage.system.amqpURL, name: Bench.name)
+        let testbed = try await Testbed(replicas: 1)
+        let client = try BookingClient(url: testbed.system.amqpURL, name: Bench.name)
         return try await attempt {
-            try stage.start("booking-intake")
-            try await stage.system.ready()
-            let timetable = StoredFlights(databaseURL: stage.system.databaseURL)
+            try testbed.start("booking-intake")
+            try await testbed.system.ready()
+            let timetable = StoredFlights(databaseURL: testbed.system.databaseURL)
             var results: [FlightSearch] = []
             for size in [StoredFlights.blockSize, flights] {
                 log.line("Searching among \(NumberFormat.count(size)) flights")
@@ -30,7 +30,7 @@ struct FlightSearch: Codable, Sendable {
             return results
         } finally: {
             await client.close()
-            await stage.system.stop()
+            await testbed.system.stop()
         }
     }
 
@@ -42,9 +42,9 @@ struct FlightSearch: Codable, Sendable {
         for seed in seeds {
             let (query, matches) = timetable.search(among: flights, seed: seed)
             let body = JSON.encode(query)
-            let start = steadyNow
+            let start = monotonicNow
             let reply = try await client.ask(RoutingKey.queryFlights, body, timeout: Session.stallTimeout)
-            times.append(steadyNow - start)
+            times.append(monotonicNow - start)
             let found = try? JSON.decode(FlightList.self, from: reply).flights.map(\.flightID)
             if found != matches { wrong += 1 }
         }

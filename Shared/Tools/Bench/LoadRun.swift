@@ -4,35 +4,36 @@ import CarameloLanguages
 
 /// Measures throughput and latency.
 struct LoadRun: Sendable {
-    let plan: Bench
+    let options: Bench
     let log: ProgressLog
 
     /// Measures the kinds in turn, so that other work on the machine affects them equally.
     func run(_ session: Session, raw: Session?, into results: inout Results) async throws {
-        func turns(_ kinds: [LoadKind]) -> [(Session, LoadKind)] {
+        func targets(_ kinds: [LoadKind]) -> [(Session, LoadKind)] {
             (raw.map { [($0, .plain)] } ?? []) + kinds.map { (session, $0) }
         }
         log.line("Warming up")
-        for (session, kind) in turns(plan.latencyKinds) {
-            let measurement = try await session.measure(kind, rate: nil, count: kind.outcomes(forOption: plan.warmUp))
+        for (session, kind) in targets(options.latencyKinds) {
+            let measurement = try await session.measure(
+                kind, rate: nil, count: kind.outcomes(forOption: options.warmUp))
             if !measurement.isComplete { results.isWarmUpComplete = false }
         }
-        for round in 0..<plan.rounds {
-            for (session, kind) in turns(plan.throughputKinds) {
-                log.line("Throughput of \(session.subject), round \(round + 1) of \(plan.rounds): \(kind)")
-                let count = kind.outcomes(forOption: plan.count)
+        for round in 0..<options.rounds {
+            for (session, kind) in targets(options.throughputKinds) {
+                log.line("Throughput of \(session.subject), round \(round + 1) of \(options.rounds): \(kind)")
+                let count = kind.outcomes(forOption: options.count)
                 let measurement = try await session.measure(kind, rate: nil, count: count)
                 let searches = measurement.searches.map { ", with \(NumberFormat.count(Int($0.perSecond))) searches" }
                 log.line("  \(NumberFormat.count(Int(measurement.outcomesPerSecond))) per second\(searches ?? "")")
                 results.throughput.append(measurement)
             }
         }
-        for option in plan.rates.perSecond {
-            for (session, kind) in turns(plan.latencyKinds) {
+        for option in options.rates.perSecond {
+            for (session, kind) in targets(options.latencyKinds) {
                 let rate = kind.outcomes(forOption: option)
-                let load = "\(NumberFormat.count(rate)) per second, for \(plan.seconds) s"
+                let load = "\(NumberFormat.count(rate)) per second, for \(options.seconds) s"
                 log.line("Latency of \(session.subject) at \(load): \(kind)")
-                let measurement = try await session.measure(kind, rate: Double(rate), count: rate * plan.seconds)
+                let measurement = try await session.measure(kind, rate: Double(rate), count: rate * options.seconds)
                 if let outcome = measurement.outcome {
                     log.line("  p50 \(outcome.p50.milliseconds), p99 \(outcome.p99.milliseconds)")
                 }

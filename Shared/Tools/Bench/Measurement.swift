@@ -9,7 +9,12 @@ struct Measurement: Codable, Sendable {
         /// Processor time per request.
         let processorMilliseconds: Double
         /// The memory (RssAnon) of its largest process.
-        let megabytesBefore, megabytesMost, megabytesAfter: Double
+        let megabytesBefore, megabytesPeak, megabytesAfter: Double
+
+        enum CodingKeys: String, CodingKey {
+            case name, processes, processorMilliseconds, megabytesBefore, megabytesAfter
+            case megabytesPeak = "megabytesMost"
+        }
     }
 
     /// The searches before the checkouts.
@@ -49,11 +54,11 @@ struct Measurement: Codable, Sendable {
         outcomes = journal.counts.arrived
         duplicates = journal.duplicates
         rejected = journal.rejected
-        asked = journal.asked
-        answers = journal.counts.answers
+        asked = journal.expectedReplies
+        answers = journal.counts.replies
         let start = journal.schedule.start
-        seconds = Double(max(journal.last, start) - start) / 1e9
-        outcomesPerSecond = seconds > 0 ? Double(journal.rightOutcomes) / seconds : 0
+        seconds = Double(max(journal.lastArrival, start) - start) / 1e9
+        outcomesPerSecond = seconds > 0 ? Double(journal.correctOutcomes) / seconds : 0
         searches = kind.searches > 0 ? Searches(journal, seconds: seconds) : nil
         guard rate != nil else {
             confirm = nil
@@ -95,7 +100,7 @@ extension RequestBatch.Journal {
     }
 
     /// The same for the replies to searches.
-    var searchWaits: [UInt64] { searched.enumerated().compactMap { wait(ofMessage: $0, until: $1) } }
+    var searchWaits: [UInt64] { searchReplies.enumerated().compactMap { wait(ofMessage: $0, until: $1) } }
 
     private func wait(ofMessage number: Int, until time: UInt64) -> UInt64? {
         let due = schedule.messages(of: script.kind).due(number)

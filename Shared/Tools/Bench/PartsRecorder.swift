@@ -24,7 +24,7 @@ struct PartsRecorder {
     }
 
     /// Updates the memory sizes.
-    mutating func look() {
+    mutating func sample() {
         let table = ProcessTable()
         latest = parts.map { table.usage(of: $0.processes) }
         for index in parts.indices {
@@ -35,13 +35,13 @@ struct PartsRecorder {
 
     /// The resources used since the start.
     mutating func parts(requests: Int) -> [Measurement.Part] {
-        look()
+        sample()
         return parts.indices.map { index in
             let seconds = latest[index].seconds - before[index].seconds
             return Measurement.Part(
                 name: parts[index].name, processes: latest[index].megabytes.count,
                 processorMilliseconds: max(0, seconds) / Double(max(1, requests)) * 1_000,
-                megabytesBefore: sizes[index].before, megabytesMost: sizes[index].peak,
+                megabytesBefore: sizes[index].before, megabytesPeak: sizes[index].peak,
                 megabytesAfter: sizes[index].after)
         }
     }

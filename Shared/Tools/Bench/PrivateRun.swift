@@ -4,51 +4,52 @@ import CarameloLanguages
 
 /// A run with its own services on the private servers.
 struct PrivateRun: Sendable {
-    let plan: Bench
+    let options: Bench
     let log: ProgressLog
 
     func run() async throws -> Results {
         log.line("Starting the services")
         // Stored bookings are migrated from release 0.2, whose amounts are always pesos.
-        let stage = try await Stage(replicas: plan.replicas, settings: plan.stored > 0 ? ["CURRENCY": "COP"] : [:])
+        let testbed = try await Testbed(
+            replicas: options.replicas, settings: options.stored > 0 ? ["CURRENCY": "COP"] : [:])
         var results = try await attempt {
-            try await run(on: stage)
+            try await run(on: testbed)
         } finally: {
-            await stage.system.stop()
+            await testbed.system.stop()
         }
-        if let flights = plan.flights {
-            results.searches = try await FlightSearch.measure(among: flights, searches: plan.warmUp, log)
+        if let flights = options.flights {
+            results.searches = try await FlightSearch.measure(among: flights, searches: options.warmUp, log)
         }
         return results
     }
 
-    private func run(on stage: Stage) async throws -> Results {
-        try stage.start()
-        try await stage.system.ready()
-        let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, hasDurableQueue: true, log) {
-            stage.parts
+    private func run(on testbed: Testbed) async throws -> Results {
+        try testbed.start()
+        try await testbed.system.ready()
+        let session = try await Session("caramelo", amqpURL: testbed.system.amqpURL, hasDurableQueue: true, log) {
+            testbed.parts
         }
         try await session.catalog.createDestinations()
-        var results = Results(.init(replicas: plan.replicas, stored: plan.stored, deployment: nil))
-        if plan.stored > 0 {
-            log.line("Storing \(NumberFormat.count(plan.stored)) bookings")
-            await stage.system.endServices()
-            let stored = StoredBookings(databaseURL: stage.system.databaseURL, log: log)
-            try await stored.makeOld()
-            try await stored.fill(plan.stored)
-            results.chores = try await Chores(stage: stage, session: session, count: plan.stored).run()
+        var results = Results(.init(replicas: options.replicas, stored: options.stored, deployment: nil))
+        if options.stored > 0 {
+            log.line("Storing \(NumberFormat.count(options.stored)) bookings")
+            await testbed.system.endServices()
+            let stored = StoredBookings(databaseURL: testbed.system.databaseURL, log: log)
+            try await stored.downgradeSchema()
+            try await stored.fill(options.stored)
+            results.chores = try await Maintenance(testbed: testbed, session: session, count: options.stored).run()
         }
-        let raw = plan.raw ? try await RawRun(log) : nil
+        let raw = options.raw ? try await RawRun(log) : nil
         try await attempt {
-            try await LoadRun(plan: plan, log: log).run(session, raw: raw?.session, into: &results)
+            try await LoadRun(options: options, log: log).run(session, raw: raw?.session, into: &results)
         } finally: {
             await raw?.stop()
         }
-        if let mails = plan.mails { results.mails = try await Mailing.measure(mails, stage, session) }
-        if let backlog = plan.backlog {
-            results.backlog = try await Backlog.measure(backlog, stage, session)
+        if let mails = options.mails { results.mails = try await Mailing.measure(mails, testbed, session) }
+        if let backlog = options.backlog {
+            results.backlog = try await Backlog.measure(backlog, testbed, session)
         }
-        results.startUps = try await StartUp.measure(stage, session, starts: plan.starts)
+        results.startUps = try await StartUp.measure(testbed, session, starts: options.starts)
         try await results.compare(with: [session])
         await session.close()
         return results

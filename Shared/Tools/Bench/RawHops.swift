@@ -29,7 +29,7 @@ final class RawHops: Sendable {
     ]
 
     private let failed = Locked<(any Error)?>(nil)
-    private let isOver = Atomic(false)
+    private let isStopped = Atomic(false)
 
     /// Declares the queues in an empty vhost, and starts a thread for each hop.
     static func start(at address: AMQPAddress) throws -> RawHops {
@@ -45,7 +45,7 @@ final class RawHops: Sendable {
         connection.close()
         for hop in hops {
             Task {
-                do { try await onThread { try raw.work(hop, at: address) } } catch {
+                do { try await onThread { try raw.relay(hop, at: address) } } catch {
                     raw.failed.withLock { $0 = error }
                 }
             }
@@ -56,10 +56,10 @@ final class RawHops: Sendable {
     /// The reason why a hop has stopped; nil while all work.
     var failure: (any Error)? { failed.withLock { $0 } }
 
-    func stop() { isOver.store(true, ordering: .relaxed) }
+    func stop() { isStopped.store(true, ordering: .relaxed) }
 
     /// Receives up to 256 messages, publishes them, and acknowledges them once they are confirmed.
-    private func work(_ hop: Hop, at address: AMQPAddress) throws {
+    private func relay(_ hop: Hop, at address: AMQPAddress) throws {
         var input = try AMQPConnection(to: address, name: hop.queue)
         var output = try AMQPConnection(to: address, name: hop.queue)
         try input.openChannel(1)
@@ -67,13 +67,13 @@ final class RawHops: Sendable {
         try output.selectConfirms(channel: 1)
         try input.consume(hop.queue, prefetch: 512, channel: 1)
         var published = 0
-        while !isOver.load(ordering: .relaxed) {
+        while !isStopped.load(ordering: .relaxed) {
             var batch: [AMQPDelivery] = []
             while batch.count < 256, let incoming = try input.next() {
                 if case .delivery(let delivery) = incoming { batch.append(delivery) }
             }
             guard let last = batch.last else {
-                wait(for: input.socket, until: steadyNow + 500_000_000)
+                wait(for: input.socket, until: monotonicNow + 500_000_000)
                 // Answers heartbeats while the other subject is measured.
                 while try output.next() != nil {}
                 continue
@@ -95,14 +95,14 @@ final class RawHops: Sendable {
     }
 
     private static func awaitConfirms(_ tags: ClosedRange<Int>, on connection: inout AMQPConnection) throws {
-        var missing = Set(tags)
-        while !missing.isEmpty {
+        var unconfirmed = Set(tags)
+        while !unconfirmed.isEmpty {
             guard let incoming = try connection.next() else {
-                wait(for: connection.socket, until: steadyNow + 500_000_000)
+                wait(for: connection.socket, until: monotonicNow + 500_000_000)
                 continue
             }
             guard case .confirmed(let tag, let multiple, _) = incoming else { continue }
-            if multiple { missing = missing.filter { $0 > Int(tag) } } else { missing.remove(Int(tag)) }
+            if multiple { unconfirmed = unconfirmed.filter { $0 > Int(tag) } } else { unconfirmed.remove(Int(tag)) }
         }
     }
 }

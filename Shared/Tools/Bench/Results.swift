@@ -27,7 +27,7 @@ struct Results: Codable, Sendable {
     var backlog: Backlog?
     var mails: [Mailing] = []
     var searches: [FlightSearch] = []
-    var chores: [Chores.Result] = []
+    var chores: [Maintenance.Result] = []
     var startUps: [StartUp] = []
     var scaling: Scaling?
     /// The bookings of this run by their outcomes, and by the system's report. Both include those cancelled later.
@@ -43,11 +43,11 @@ struct Results: Codable, Sendable {
     mutating func compare(with sessions: [Session]) async throws {
         sessions.first?.log.line("Comparing with the report and the flights")
         for session in sessions {
-            let told = session.tally
-            let found = try await session.catalog.tally(expecting: told)
-            booked += told.bookings
-            cancelled += told.cancellations
-            seats += told.seats
+            let expected = session.tally
+            let found = try await session.catalog.tally(expecting: expected)
+            booked += expected.bookings
+            cancelled += expected.cancellations
+            seats += expected.seats
             counted += found.bookings
             countedCancelled += found.cancellations
             countedSeats += found.seats

@@ -31,7 +31,7 @@ final class Session: Sendable {
         parts: @escaping Parts = { [] }
     ) async throws {
         let addresses = try AMQPAddress.list(amqpURL)
-        let listener = try await Listener.start(at: addresses[0], to: .everybody)
+        let listener = try await Listener.start(at: addresses[0], to: .allPublishers)
         requests = NumberedRequests(prefix: "bench\(String(UInt32.random(in: .min ... .max), radix: 36))")
         client = BookingClient(addresses: addresses, name: "caramelo-bench")
         catalog = Catalog(client, destinations: requests.destinations)
@@ -51,7 +51,7 @@ final class Session: Sendable {
         let batch = try await newBatch(kind, rate: rate, count: count)
         var recorder = PartsRecorder(parts())
         let sending = Task { try await publish(batch) }
-        try await waitForOutcomes(of: batch, sending) { recorder.look() }
+        try await waitForOutcomes(of: batch, sending) { recorder.sample() }
         if let reply = batch.journal.firstRefusal { log.line("  A hold was refused: \(reply.printable)") }
         if let reply = batch.journal.firstWrongSearch {
             log.line("  A search got a wrong reply: \(String(reply.prefix(500)).printable)")
@@ -71,8 +71,8 @@ final class Session: Sendable {
         batches.withLock { $0.append(batch) }
         let messages = ScriptMessages(script: batch.script, requests: requests)
         try await catalog.schedule(messages.flights)
-        try await listen(to: kind.isFromShop ? shop : .everybody)
-        listener.follow(batch, messages)
+        try await listen(to: kind.isFromShop ? shop : .allPublishers)
+        listener.track(batch, messages)
         return batch
     }
 
@@ -105,16 +105,16 @@ final class Session: Sendable {
     ) async throws {
         var ticks = 0
         var last = batch.counts
-        var moved = ContinuousClock.now
+        var lastProgress = ContinuousClock.now
         do {
-            while !batch.isOver {
+            while !batch.isFinished {
                 let counts = batch.counts
                 if counts != last {
                     last = counts
-                    moved = .now
+                    lastProgress = .now
                 }
                 if let failure = listener.failure { throw failure }
-                guard ContinuousClock.now - moved < Self.stallTimeout else { break }
+                guard ContinuousClock.now - lastProgress < Self.stallTimeout else { break }
                 try await Task.sleep(for: .milliseconds(50))
                 ticks += 1
                 if ticks.isMultiple(of: 20) { everySecond() }

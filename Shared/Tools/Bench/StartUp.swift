@@ -19,56 +19,56 @@ struct StartUp: Codable, Sendable {
     private static let requests = 100
 
     /// Stops one service after the other, lets messages wait for it, and starts it.
-    static func measure(_ stage: Stage, _ session: Session, starts: Int) async throws -> [StartUp] {
+    static func measure(_ testbed: Testbed, _ session: Session, starts: Int) async throws -> [StartUp] {
         var results: [StartUp] = []
         for service in TestSystem.services where starts > 0 {
             guard let (queue, minWaiting) = queues[service] else { continue }
             session.log.line("Starting \(service) while messages wait for it")
             var times: [Double] = []
-            for _ in 0..<starts { times.append(try await start(service, queue, minWaiting, stage, session)) }
+            for _ in 0..<starts { times.append(try await start(service, queue, minWaiting, testbed, session)) }
             results.append(StartUp(service: service, milliseconds: times.sorted()[times.count / 2]))
         }
         return results
     }
 
     private static func start(
-        _ service: String, _ queue: String, _ minWaiting: Int, _ stage: Stage, _ session: Session
+        _ service: String, _ queue: String, _ minWaiting: Int, _ testbed: Testbed, _ session: Session
     ) async throws -> Double {
-        await stage.end(service)
+        await testbed.end(service)
         let batch = try await session.newBatch(rate: nil, count: requests)
         try await session.publish(batch)
         if service == "dead-letter" {
-            let nothing = AMQPMessage(body: Array("not JSON".utf8))
-            var channel = try RawChannel(stage.system.amqpURL)
-            try channel.publish(nothing, to: Exchange.bookings, key: RoutingKey.bookingRequest)
+            let malformed = AMQPMessage(body: Array("not JSON".utf8))
+            var channel = try RawChannel(testbed.system.amqpURL)
+            try channel.publish(malformed, to: Exchange.bookings, key: RoutingKey.bookingRequest)
             channel.close()
         }
         try await eventually("messages wait for \(service)", within: 30) {
-            try await waiting(in: queue, stage) >= minWaiting
+            try await waiting(in: queue, testbed) >= minWaiting
         }
         let time = try await onThread {
-            var connection = try AMQPConnection(to: AMQPAddress.list(stage.system.amqpURL)[0], name: "caramelo-bench")
+            var connection = try AMQPConnection(to: AMQPAddress.list(testbed.system.amqpURL)[0], name: "caramelo-bench")
             try connection.openChannel(1)
-            let start = steadyNow
-            try stage.system.start(service)
+            let start = monotonicNow
+            try testbed.system.start(service)
             // The count has only ready messages, so it drops as soon as the service receives some.
             let count = try connection.declareQueue(queue, isPassive: true, channel: 1).messages
             while try connection.declareQueue(queue, isPassive: true, channel: 1).messages >= count {
-                guard steadyNow - start < 30_000_000_000 else { throw TestFailure("\(service) takes no message") }
-                wait(for: connection.socket, until: steadyNow + 1_000_000)
+                guard monotonicNow - start < 30_000_000_000 else { throw TestFailure("\(service) takes no message") }
+                wait(for: connection.socket, until: monotonicNow + 1_000_000)
             }
-            let time = Double(steadyNow - start) / 1e6
+            let time = Double(monotonicNow - start) / 1e6
             connection.close()
             return time
         }
-        try await stage.system.ready()
+        try await testbed.system.ready()
         try await session.waitForOutcomes(of: batch)
         return time
     }
 
-    private static func waiting(in queue: String, _ stage: Stage) async throws -> Int {
+    private static func waiting(in queue: String, _ testbed: Testbed) async throws -> Int {
         try await onThread {
-            var connection = try AMQPConnection(to: AMQPAddress.list(stage.system.amqpURL)[0], name: "caramelo-bench")
+            var connection = try AMQPConnection(to: AMQPAddress.list(testbed.system.amqpURL)[0], name: "caramelo-bench")
             try connection.openChannel(1)
             let count = try connection.declareQueue(queue, isPassive: true, channel: 1).messages
             connection.close()

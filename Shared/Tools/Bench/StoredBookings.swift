@@ -7,13 +7,13 @@ struct StoredBookings {
     let databaseURL: String
     let log: ProgressLog
 
-    private static let portion = 500_000
+    private static let batchSize = 500_000
 
     /// Adds bookings, and a customer for every five. Of a hundred, five are cancelled, four are a group, ten have a
     /// flight, and one has left the note of who asked for it. The services must have created the tables.
     func fill(_ count: Int) async throws {
-        for start in stride(from: 0, to: count, by: Self.portion) {
-            let end = min(count, start + Self.portion)
+        for start in stride(from: 0, to: count, by: Self.batchSize) {
+            let end = min(count, start + Self.batchSize)
             let numbers = "generate_series(\(start + 1), \(end)) n"
             try await executeSQL(
                 on: databaseURL,
@@ -45,7 +45,7 @@ struct StoredBookings {
     }
 
     /// Takes the schema back to that of release 0.2, so that booking-intake has to migrate it.
-    func makeOld() async throws {
+    func downgradeSchema() async throws {
         try await executeSQL(
             on: databaseURL,
             "DROP TABLE installation", "DROP FUNCTION zones_of", "ALTER TABLE destinations DROP time_zone",

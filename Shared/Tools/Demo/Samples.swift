@@ -9,7 +9,7 @@ struct Samples: AsyncParsableCommand {
         abstract: "Publishes invalid requests, and prints a year of bookings as CSV for bookings import --history.")
 
     /// These become dead letters.
-    private static let unreadable = [
+    private static let malformed = [
         "Hello, I would like to fly to Cali.",
         #"["request_id", "web-17"]"#,
         #"{"request_id": "web-18", "passenger_name": "Ju"#,
@@ -27,14 +27,14 @@ struct Samples: AsyncParsableCommand {
 
     func run() async throws {
         let shop = Shop(client: try BookingClient(name: "caramelo-demo"))
-        let messages = (Self.unreadable + Self.rejected).map {
+        let messages = (Self.malformed + Self.rejected).map {
             ClientMessage(RoutingKey.bookingRequest, Array($0.utf8))
         }
         try await shop.client.publish(messages, timeout: Sale.timeout)
-        let history = History(
+        let history = SampleHistory(
             destinations: try await shop.ask(DestinationsQuery()).destinations,
             today: Day(of: .now, secondsFromGMT: -5 * 3600))
-        Output.standard.write(history.table(seed: 7))
+        Output.standard.write(history.csv(seed: 7))
         await shop.client.close()
     }
 }

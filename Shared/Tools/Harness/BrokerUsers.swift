@@ -24,12 +24,14 @@ struct BrokerUsers: Sendable {
     /// The definitions for the management API.
     /// - Parameter isFast: uses the retry queues of `FAST_RETRY=1`.
     func definitions(isFast: Bool) throws -> String {
-        var here = try Self.read().mapValues { items in items.map { item in moved(item, isFast ? Self.fast : [:]) } }
-        here["vhosts"] = [["name": vhost]]
-        here["users"] = here["users"]?.map { user in
+        var result = try Self.read().mapValues { items in
+            items.map { item in adapted(item, isFast ? Self.fastDelays : [:]) }
+        }
+        result["vhosts"] = [["name": vhost]]
+        result["users"] = result["users"]?.map { user in
             ["name": name(user["name"] as? String ?? ""), "password": Self.password, "tags": user["tags"] ?? ""]
         }
-        return String(decoding: try JSONSerialization.data(withJSONObject: here), as: UTF8.self)
+        return String(decoding: try JSONSerialization.data(withJSONObject: result), as: UTF8.self)
     }
 
     private static func read() throws -> [String: [[String: Any]]] {
@@ -40,10 +42,10 @@ struct BrokerUsers: Sendable {
     }
 
     /// The retry queues of `FAST_RETRY=1`, by the names of the normal ones.
-    private static let fast = Dictionary(
+    private static let fastDelays = Dictionary(
         uniqueKeysWithValues: zip(RetrySchedule(fast: false).delays.map(\.name), RetrySchedule(fast: true).delays))
 
-    private func moved(_ item: [String: Any], _ delays: [String: RetrySchedule.Delay]) -> [String: Any] {
+    private func adapted(_ item: [String: Any], _ delays: [String: RetrySchedule.Delay]) -> [String: Any] {
         var item = item
         if item["vhost"] != nil { item["vhost"] = vhost }
         if let user = item["user"] as? String { item["user"] = name(user) }

@@ -8,13 +8,13 @@ import Foundation
 /// while it waits for one, no other is seen to end. Whoever waits for that other one waits for ever.
 package final class ChildProgram: Sendable {
     package let id: pid_t
-    private let end = DispatchGroup()
+    private let termination = DispatchGroup()
     private let status = Locked<Int32?>(nil)
 
     /// Writing to a program that was killed must not end this process. The signal is handled rather than ignored,
     /// because programs would inherit that it is ignored.
     private static let survivesBrokenPipes: Void = { Foundation.signal(SIGPIPE) { _ in } }()
-    private static let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
+    private static let devNull = open("/dev/null", O_RDWR | O_CLOEXEC)
 
     /// Starts a program.
     /// - Parameters:
@@ -28,14 +28,14 @@ package final class ChildProgram: Sendable {
     ) throws {
         _ = Self.survivesBrokenPipes
         let variables = ProcessInfo.processInfo.environment.merging(environment) { $1 }.map { "\($0)=\($1)" }
-        let files = [input, output, errors].map { $0?.fileDescriptor ?? Self.nothing }
+        let files = [input, output, errors].map { $0?.fileDescriptor ?? Self.devNull }
         let started = Spawn.start(
             "/usr/bin/env", ["env"] + (folder.map { ["--chdir=" + $0] } ?? []) + command, environment: variables,
             files: [STDIN_FILENO: files[0], STDOUT_FILENO: files[1], STDERR_FILENO: files[2]])
         for file in [input, output, errors] where file !== FileHandle.standardError { try? file?.close() }
         guard let started else { throw TestFailure("can't start \(command)") }
         id = started
-        end.enter()
+        termination.enter()
         Thread.detachNewThread { self.reap() }
     }
 
@@ -54,7 +54,7 @@ package final class ChildProgram: Sendable {
         var raw: Int32 = 0
         while waitpid(id, &raw, 0) < 0, errno == EINTR {}
         status.withLock { $0 = raw & 0x7f == 0 ? raw >> 8 & 0xff : -(raw & 0x7f) }
-        end.leave()
+        termination.leave()
     }
 
     package var isRunning: Bool { status.withLock { $0 == nil } }
@@ -84,14 +84,14 @@ package final class ChildProgram: Sendable {
     /// - Returns: its exit status, or the negative number of the signal that ended it.
     @discardableResult
     package func ended() async -> Int32 {
-        await withCheckedContinuation { continuation in end.notify(queue: .global()) { continuation.resume() } }
+        await withCheckedContinuation { continuation in termination.notify(queue: .global()) { continuation.resume() } }
         return waitUntilEnd()
     }
 
     /// The same, while this thread waits.
     @discardableResult
     package func waitUntilEnd() -> Int32 {
-        end.wait()
+        termination.wait()
         return status.withLock { $0 ?? 0 }
     }
 }

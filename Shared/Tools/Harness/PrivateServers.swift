@@ -91,19 +91,19 @@ package struct PrivateServers: Sendable {
 
     /// A process that ends the servers and their clients if this process is killed.
     private struct Watchdog: Sendable {
-        private let line: Pipe
+        private let pipe: Pipe
 
         init(_ folder: String) throws {
-            line = Pipe()
+            pipe = Pipe()
             // In a session of its own, so that it is not ended together with this process.
             _ = try ChildProgram(
-                ["setsid", TestEnvironment.serversScript, "guard", folder], input: line.fileHandleForReading)
+                ["setsid", TestEnvironment.serversScript, "guard", folder], input: pipe.fileHandleForReading)
         }
 
         /// Ends the watchdog, because the servers are gone.
         func dismiss() {
-            try? line.fileHandleForWriting.write(contentsOf: Data("done\n".utf8))
-            try? line.fileHandleForWriting.close()
+            try? pipe.fileHandleForWriting.write(contentsOf: Data("done\n".utf8))
+            try? pipe.fileHandleForWriting.close()
         }
     }
 }

@@ -35,13 +35,13 @@ package struct ProcessTable: Sendable {
     /// Sums up some processes and their children. This process counts alone, because the services are its children.
     package func usage(of roots: [Int32]) -> Usage {
         var usage = Usage()
-        var left = roots
-        while let id = left.popLast() {
+        var pending = roots
+        while let id = pending.popLast() {
             guard let entry = entries[id] else { continue }
             usage.seconds += Double(entry.ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
-            if let size = Self.ownMegabytes(id) { usage.megabytes.append(size) }
+            if let size = Self.anonymousMegabytes(id) { usage.megabytes.append(size) }
             usage.processes.append(id)
-            if id != getpid() { left += children[id] ?? [] }
+            if id != getpid() { pending += children[id] ?? [] }
         }
         return usage
     }
@@ -54,7 +54,7 @@ package struct ProcessTable: Sendable {
         }
     }
 
-    private static func ownMegabytes(_ id: Int32) -> Double? {
+    private static func anonymousMegabytes(_ id: Int32) -> Double? {
         let status = try? String(contentsOfFile: "/proc/\(id)/status", encoding: .utf8)
         let line = status?.split(separator: "\n").first { $0.hasPrefix("RssAnon:") }
         return line?.split(whereSeparator: \.isWhitespace).dropFirst().first.flatMap { Double($0) }.map { $0 / 1_024 }

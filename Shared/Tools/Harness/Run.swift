@@ -21,19 +21,19 @@ package func run(
     let process = try ChildProgram(
         [program] + arguments, environment: environment, output: output.fileHandleForWriting,
         errors: errors.fileHandleForWriting)
-    let isLate = Locked(false)
-    let limit = Task {
+    let hasTimedOut = Locked(false)
+    let timeoutTask = Task {
         try await Task.sleep(for: .seconds(seconds))
-        isLate.withLock { $0 = true }
+        hasTimedOut.withLock { $0 = true }
         // The processes that it has started too, because they may hold the pipes.
         kill(-process.id, SIGKILL)
     }
-    defer { limit.cancel() }
+    defer { timeoutTask.cancel() }
     async let out = read(output)
     async let err = read(errors)
     let texts = await (out, err)
     let status = await process.ended()
-    if isLate.withLock({ $0 }) {
+    if hasTimedOut.withLock({ $0 }) {
         throw TestFailure("not ended within \(seconds) s: \(program) \(arguments): \(texts)")
     }
     return (status, texts.0, texts.1)
@@ -65,19 +65,19 @@ private func read(_ pipe: Pipe) async -> String {
 package func eventually(
     _ what: String, within seconds: Double = hangSeconds, _ condition: () async throws -> Bool
 ) async throws {
-    let end = ContinuousClock.now + .seconds(seconds)
-    var last: (any Error)?
+    let deadline = ContinuousClock.now + .seconds(seconds)
+    var lastError: (any Error)?
     var pause = Duration.milliseconds(50)
     repeat {
         let start = ContinuousClock.now
         do {
             if try await condition() { return }
-            last = nil
-        } catch { last = error }
+            lastError = nil
+        } catch { lastError = error }
         try await Task.sleep(for: max(pause, min(start.duration(to: .now) * 3, .seconds(1))))
         pause = min(pause * 1.1, .milliseconds(200))
-    } while ContinuousClock.now < end
-    throw TestFailure("not within \(seconds) s: \(what)\(last.map { " (\($0))" } ?? "")")
+    } while ContinuousClock.now < deadline
+    throw TestFailure("not within \(seconds) s: \(what)\(lastError.map { " (\($0))" } ?? "")")
 }
 
 /// Runs `body` and then `cleanUp`, also if `body` throws or the task is cancelled.

@@ -77,11 +77,11 @@ package final class ServiceProcess: Sendable {
             arguments += ["-X", "POST"]
             for (name, value) in form { arguments += ["--data-urlencode", "\(name)=\(value)"] }
         }
-        let answer = try await run("/usr/bin/curl", arguments)
-        let parts = answer.output.replacing("\r\n", with: "\n").split(separator: "\n\n", maxSplits: 1)
+        let response = try await run("/usr/bin/curl", arguments)
+        let parts = response.output.replacing("\r\n", with: "\n").split(separator: "\n\n", maxSplits: 1)
         let lines = parts.first?.split(separator: "\n") ?? []
         let status = lines.first?.split(separator: " ").dropFirst().first.flatMap { Int($0) }
-        guard let status else { throw TestFailure("\(path): \(answer.output)\(answer.errors)") }
+        guard let status else { throw TestFailure("\(path): \(response.output)\(response.errors)") }
         let fields = lines.dropFirst().compactMap { line -> (String, String)? in
             let field = line.split(separator: ":", maxSplits: 1)
             return field.count == 2 ? (field[0].lowercased(), field[1].trimmingCharacters(in: .whitespaces)) : nil

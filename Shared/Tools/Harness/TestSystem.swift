@@ -40,12 +40,12 @@ package final class TestSystem: Sendable {
         database = PostgresConnection(url: databaseURL, applicationName: "tests", connectSeconds: 60)
         let redisURL = servers.redisURL(number)
         users = hasBrokerUsers ? try BrokerUsers(vhost: name) : nil
-        let peoplesURL = users?.url(amqpURL, of: "operator") ?? amqpURL
+        let operatorURL = users?.url(amqpURL, of: "operator") ?? amqpURL
         self.environment = [
-            "AMQP_URL": peoplesURL, "DATABASE_URL": databaseURL, "REDIS_URL": redisURL, "FAST_RETRY": "1",
+            "AMQP_URL": operatorURL, "DATABASE_URL": databaseURL, "REDIS_URL": redisURL, "FAST_RETRY": "1",
             "AMQP_TOPOLOGY": hasBrokerUsers ? "check" : "declare",
         ].merging(environment) { $1 }
-        client = BookingClient(addresses: try AMQPAddress.list(peoplesURL), name: "tests")
+        client = BookingClient(addresses: try AMQPAddress.list(operatorURL), name: "tests")
         do {
             if isCreated { try await create() }
             try await run("/usr/bin/redis-cli", ["-u", redisURL, "FLUSHDB"])
@@ -180,9 +180,9 @@ package final class TestSystem: Sendable {
     /// - Returns: the decoded answer; `nil` if it is empty.
     @discardableResult
     package func broker(_ method: String, _ path: String, _ body: String? = nil) async throws -> Any? {
-        let answer = try await HTTPAnswer(
+        let response = try await HTTPAnswer(
             method, "\(adminURL)/api/\(path)", json: body, as: "guest", within: Int(hangSeconds))
-        guard answer.status < 400 else { throw TestFailure("\(method) \(path): \(answer.status) \(answer.body)") }
-        return try? JSONSerialization.jsonObject(with: Data(answer.body.utf8))
+        guard response.status < 400 else { throw TestFailure("\(method) \(path): \(response.status) \(response.body)") }
+        return try? JSONSerialization.jsonObject(with: Data(response.body.utf8))
     }
 }

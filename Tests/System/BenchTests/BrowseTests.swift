@@ -37,7 +37,7 @@ struct BrowseTests {
         let timetable = try #require(messages.timetable)
         let found = (50..<100).map { matches(of: $0, in: timetable, utcOffset: utcOffset) }
         #expect([2, 14, 60].map { size in found.count { $0.count == size } } == [40, 8, 2])
-        for (search, ids) in zip(50..., found) { #expect(timetable.isRight(reply(ids), forSearch: search)) }
+        for (search, ids) in zip(50..., found) { #expect(timetable.isCorrect(reply(ids), forSearch: search)) }
         #expect(Set((50..<100).map { timetable.query($0).seats }) == [1, 2, 3, 4])
     }
 
@@ -48,8 +48,8 @@ struct BrowseTests {
         let lists: [[String]] = [
             [], Array(ids.dropLast()), ids + ["other"], ["other"] + ids, ids.reversed(), ids.map { $0 + "0" },
         ]
-        for list in lists { #expect(!timetable.isRight(reply(list), forSearch: 5), "\(list)") }
-        #expect(!timetable.isRight(Array(#"{"ok":false,"code":"invalid_request"}"#.utf8), forSearch: 5))
+        for list in lists { #expect(!timetable.isCorrect(reply(list), forSearch: 5), "\(list)") }
+        #expect(!timetable.isCorrect(Array(#"{"ok":false,"code":"invalid_request"}"#.utf8), forSearch: 5))
     }
 
     @Test("a checkout starts once, when all its searches are answered in any order")
@@ -73,10 +73,10 @@ struct BrowseTests {
             let publisher = try #require(SearchPublisher(messages, batch))
             for search in 0..<99 { _ = publisher.record(reply(to: search, matches(of: search, in: timetable))) }
             if let ids { _ = publisher.record(reply(to: 99, ids)) }
-            batch.confirm(0..<2, multiple: true)
+            batch.recordConfirm(0..<2, multiple: true)
             for index in 0..<2 {
-                batch.arrive(index, isRight: true)
-                batch.answer(index, isRight: true)
+                batch.recordOutcome(index, isCorrect: true)
+                batch.recordReply(index, isCorrect: true)
             }
             return caramelo_bench.Measurement("caramelo", batch.journal).isComplete
         }
@@ -101,7 +101,7 @@ struct BrowseTests {
         var journal = RequestBatch(messages.script, rate: 2).journal
         let start = journal.schedule.start
         // Search 99 is due after 990 ms.
-        journal.searched[99] = start + 995_000_000
+        journal.searchReplies[99] = start + 995_000_000
         journal.arrived[1] = start + 1_020_000_000
         let waits = journal.searchWaits + journal.waits(until: journal.arrived)
         #expect(waits.map { (Double($0) / 1e6).rounded() } == [5, 30])

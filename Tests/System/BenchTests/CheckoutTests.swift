@@ -27,14 +27,14 @@ struct CheckoutTests {
     @Test("a refused hold or a rejected request is not counted as a checkout, and fails the run")
     func refusals() {
         let batch = RequestBatch(Script(.checkout, first: 0, count: 3), rate: nil)
-        for (index, isRight) in [true, false].enumerated() {
-            batch.arrive(index, isRight: isRight)
-            batch.answer(index, isRight: isRight)
+        for (index, isCorrect) in [true, false].enumerated() {
+            batch.recordOutcome(index, isCorrect: isCorrect)
+            batch.recordReply(index, isCorrect: isCorrect)
         }
-        #expect(!batch.isOver)
-        batch.refuseHold("too_many_holds")
+        #expect(!batch.isFinished)
+        batch.recordRefusedHold("too_many_holds")
         let result = caramelo_bench.Measurement("caramelo", batch.journal)
-        #expect(batch.isOver && !result.isComplete)
+        #expect(batch.isFinished && !result.isComplete)
         #expect(result.outcomesPerSecond == 1 / result.seconds)
     }
 }

@@ -8,20 +8,20 @@ struct RequestBatchTests {
     @Test("counts each confirm once")
     func confirms() {
         let batch = RequestBatch(Script(.plain, first: 0, count: 6), rate: nil)
-        batch.confirm(2..<3, multiple: false)
-        batch.confirm(1..<2, multiple: true)
-        batch.confirm(2..<3, multiple: true)
+        batch.recordConfirm(2..<3, multiple: false)
+        batch.recordConfirm(1..<2, multiple: true)
+        batch.recordConfirm(2..<3, multiple: true)
         #expect(batch.counts.confirmed == 3)
         #expect(batch.journal.confirmed.map { $0 > 0 } == [true, true, true, false, false, false])
-        batch.confirm(3..<6, multiple: true)
+        batch.recordConfirm(3..<6, multiple: true)
         #expect(batch.counts.confirmed == 6)
     }
 
     @Test("counts each outcome once")
     func outcomes() {
         let batch = RequestBatch(Script(.plain, first: 10, count: 2), rate: nil)
-        for _ in 1...2 { batch.arrive(0, isRight: true) }
-        batch.arrive(1, isRight: false)
+        for _ in 1...2 { batch.recordOutcome(0, isCorrect: true) }
+        batch.recordOutcome(1, isCorrect: false)
         let journal = batch.journal
         #expect(journal.counts.arrived == 2 && journal.duplicates == 1 && journal.rejected == 1)
         let measurement = Measurement("caramelo", journal)
@@ -31,13 +31,13 @@ struct RequestBatchTests {
     @Test("a shop's day is complete only with every answer")
     func answers() {
         let batch = RequestBatch(Script(.day, first: 3, count: 20), rate: nil)
-        batch.confirm(19..<20, multiple: true)
-        for index in 0..<20 { batch.arrive(index, isRight: true) }
-        for step in batch.script.steps.dropFirst() { batch.answer(step.indices.lowerBound, isRight: true) }
-        batch.answer(1, isRight: true)
-        #expect(!batch.isOver && !Measurement("caramelo", batch.journal).isComplete)
-        batch.answer(0, isRight: true)
-        #expect(batch.isOver && Measurement("caramelo", batch.journal).isComplete)
+        batch.recordConfirm(19..<20, multiple: true)
+        for index in 0..<20 { batch.recordOutcome(index, isCorrect: true) }
+        for step in batch.script.steps.dropFirst() { batch.recordReply(step.indices.lowerBound, isCorrect: true) }
+        batch.recordReply(1, isCorrect: true)
+        #expect(!batch.isFinished && !Measurement("caramelo", batch.journal).isComplete)
+        batch.recordReply(0, isCorrect: true)
+        #expect(batch.isFinished && Measurement("caramelo", batch.journal).isComplete)
         var tally = Tally()
         tally.add(batch.journal)
         #expect(tally == Tally(bookings: 17, cancellations: 1, seats: 16))

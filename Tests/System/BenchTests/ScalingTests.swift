@@ -9,7 +9,7 @@ struct ScalingTests {
         var journal = RequestBatch(Script(.own, first: 0, count: arrivals.count), rate: rate).journal
         journal.schedule.start = 1_000_000_000
         journal.arrived = arrivals.map { UInt64($0 * 1e9) }
-        journal.last = journal.arrived.max() ?? 0
+        journal.lastArrival = journal.arrived.max() ?? 0
         return journal
     }
 

@@ -35,10 +35,10 @@ struct ScriptTests {
             #expect(seats.allSatisfy(taken.contains), "\(count)")
             #expect(kind != .rush || script.flights == 1)
 
-            let aftersales = steps.filter { !$0.action.isBooking }
-            let changed = aftersales.flatMap { $0.booking..<$0.booking + $0.indices.count }
+            let amendments = steps.filter { !$0.action.isBooking }
+            let changed = amendments.flatMap { $0.booking..<$0.booking + $0.indices.count }
             #expect(changed == Array(5_000 - script.earlierBookings..<5_000))
-            #expect(aftersales.allSatisfy { script.index(ofAftersale: $0.booking) == $0.indices.lowerBound })
+            #expect(amendments.allSatisfy { script.index(ofAmendment: $0.booking) == $0.indices.lowerBound })
         }
     }
 
@@ -57,34 +57,36 @@ struct ScriptTests {
     func events() {
         // The change at index 7 is about booking 97, the cancellation at index 10 about booking 98.
         let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
-        func verdict(_ type: String, _ number: Int, name: String = "Pasajero") -> String {
+        func classification(_ type: String, _ number: Int, name: String = "Pasajero") -> String {
             var event = AMQPMessage(
                 body: Array(#"{"request_id":"bench1-\#(number)","passenger_name":"\#(name)"}"#.utf8))
             event.type = type
-            return messages.judge(event: event).map { "\($0.index) \($0.isRight ? "right" : "wrong")" } ?? "ignored"
+            return messages.classify(event: event).map { "\($0.index) \($0.isCorrect ? "right" : "wrong")" }
+                ?? "ignored"
         }
-        #expect(verdict(RoutingKey.bookingConfirmed, 104) == "4 right")
-        #expect(verdict(RoutingKey.bookingRejected, 104) == "4 wrong")
-        #expect(verdict(RoutingKey.bookingChanged, 97, name: "Viajero 97") == "7 right")
-        #expect(verdict(RoutingKey.bookingChanged, 97) == "7 wrong")
-        #expect(verdict(RoutingKey.bookingCancelled, 97, name: "Viajero 97") == "7 wrong")
-        #expect(verdict(RoutingKey.bookingCancelled, 98) == "10 right")
-        #expect(verdict(RoutingKey.bookingChanged, 98, name: "Viajero 98") == "10 wrong")
-        for number in [97, 120] { #expect(verdict(RoutingKey.bookingConfirmed, number) == "ignored") }
-        #expect(verdict(RoutingKey.bookingCancelled, 96) == "ignored")
+        #expect(classification(RoutingKey.bookingConfirmed, 104) == "4 right")
+        #expect(classification(RoutingKey.bookingRejected, 104) == "4 wrong")
+        #expect(classification(RoutingKey.bookingChanged, 97, name: "Viajero 97") == "7 right")
+        #expect(classification(RoutingKey.bookingChanged, 97) == "7 wrong")
+        #expect(classification(RoutingKey.bookingCancelled, 97, name: "Viajero 97") == "7 wrong")
+        #expect(classification(RoutingKey.bookingCancelled, 98) == "10 right")
+        #expect(classification(RoutingKey.bookingChanged, 98, name: "Viajero 98") == "10 wrong")
+        for number in [97, 120] { #expect(classification(RoutingKey.bookingConfirmed, number) == "ignored") }
+        #expect(classification(RoutingKey.bookingCancelled, 96) == "ignored")
     }
 
     @Test("a refusal or a rejection is a wrong answer")
     func answers() {
         let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
-        func isRight(_ number: Int, _ body: String) -> Bool? {
-            var answer = AMQPMessage(body: Array(body.utf8))
-            answer.correlationID = "\(number)"
-            return messages.judge(answer: answer)?.isRight
+        func isCorrect(_ number: Int, _ body: String) -> Bool? {
+            var reply = AMQPMessage(body: Array(body.utf8))
+            reply.correlationID = "\(number)"
+            return messages.classify(reply: reply)?.isCorrect
         }
-        #expect(isRight(100, #"{"status":"confirmed"}"#) == true && isRight(100, #"{"status":"rejected"}"#) == false)
-        #expect(isRight(107, #"{"ok":true}"#) == true && isRight(107, #"{"ok":false,"code":"not_found"}"#) == false)
-        #expect(isRight(99, #"{"ok":true}"#) == nil)
+        #expect(
+            isCorrect(100, #"{"status":"confirmed"}"#) == true && isCorrect(100, #"{"status":"rejected"}"#) == false)
+        #expect(isCorrect(107, #"{"ok":true}"#) == true && isCorrect(107, #"{"ok":false,"code":"not_found"}"#) == false)
+        #expect(isCorrect(99, #"{"ok":true}"#) == nil)
     }
 
     @Test("only a shop's commands name their publisher, and only answered ones a queue", arguments: LoadKind.allCases)

@@ -5,7 +5,7 @@ extension [UInt8] {
     ///
     /// It runs for every outcome, on the CPUs that are measured. The standard library's `firstRange(of:)` is far
     /// slower.
-    func index(behind bytes: [UInt8], from start: Int = 0) -> Int? {
+    func index(following bytes: [UInt8], from start: Int = 0) -> Int? {
         withUnsafeBytes { all -> Int? in
             guard let base = all.baseAddress, let first = bytes.first else { return nil }
             var next = start

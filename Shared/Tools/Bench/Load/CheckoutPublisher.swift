@@ -21,7 +21,7 @@ struct CheckoutPublisher {
     /// The checkout of each published message, in the order of the delivery tags; nil for a hold.
     private var published: [Int?] = []
     /// The number of messages up to the last confirm with `multiple`.
-    private var settled = 0
+    private var confirmedThrough = 0
 
     init(_ publisher: Publisher, _ batch: RequestBatch) {
         self.publisher = publisher
@@ -39,8 +39,8 @@ struct CheckoutPublisher {
         var counts = batch.counts
         while counts.confirmed + counts.refusedHolds < batch.script.count {
             if batch.isStopped { throw CancellationError() }
-            let end = min(started + Publisher.burst, limit(counts))
-            while started < end, schedule.due(started) <= steadyNow, connection.isWritable {
+            let end = min(started + Publisher.burst, sendLimit(counts))
+            while started < end, schedule.due(started) <= monotonicNow, connection.isWritable {
                 if let searches {
                     try searches.send(started, replyQueue: replyQueue, on: &connection, channel: Self.replyChannel)
                 } else {
@@ -48,7 +48,7 @@ struct CheckoutPublisher {
                 }
                 started += 1
             }
-            batch.send(started / kind.scheduledMessages)
+            batch.recordSent(started / kind.scheduledMessages)
             while let incoming = try connection.next() {
                 try Publisher.check(incoming)
                 if case .confirmed(let tag, let multiple, _) = incoming { confirm(Int(tag), multiple: multiple) }
@@ -58,23 +58,23 @@ struct CheckoutPublisher {
             }
             try connection.flush()
             counts = batch.counts
-            let canSend = started < limit(counts) && connection.isWritable
+            let canSend = started < sendLimit(counts) && connection.isWritable
             Publisher.pause(connection.socket, until: canSend ? schedule.due(started) : nil)
         }
     }
 
     /// The number of scheduled messages that may have been sent.
-    private func limit(_ counts: RequestBatch.Counts) -> Int {
-        let checkouts = min(batch.script.count, counts.answers + counts.refusedHolds + Self.checkoutWindow)
+    private func sendLimit(_ counts: RequestBatch.Counts) -> Int {
+        let checkouts = min(batch.script.count, counts.replies + counts.refusedHolds + Self.checkoutWindow)
         guard searches != nil else { return checkouts }
         return min(checkouts * batch.script.kind.searches, counts.answeredSearches + SearchPublisher.window)
     }
 
     /// Confirms requests singly, because several replicas can answer the holds in any order.
     private mutating func confirm(_ tag: Int, multiple: Bool) {
-        let start = multiple ? min(settled, tag) : tag - 1
-        for case let index? in published[start..<tag] { batch.confirm(index..<index + 1, multiple: false) }
-        if multiple { settled = tag }
+        let start = multiple ? min(confirmedThrough, tag) : tag - 1
+        for case let index? in published[start..<tag] { batch.recordConfirm(index..<index + 1, multiple: false) }
+        if multiple { confirmedThrough = tag }
     }
 
     private mutating func hold(_ index: Int, on connection: inout AMQPConnection) throws {
@@ -87,9 +87,9 @@ struct CheckoutPublisher {
     /// Sends the request of a checkout, if the reply belongs to its hold.
     private mutating func book(after reply: AMQPMessage, on connection: inout AMQPConnection) throws {
         let messages = publisher.messages
-        guard let index = messages.index(ofAnswer: reply), awaitedHolds.remove(index) != nil else { return }
+        guard let index = messages.index(ofReply: reply), awaitedHolds.remove(index) != nil else { return }
         guard let seat = try? JSON.decode(HoldAnswer.self, from: reply.body).flights.first else {
-            return batch.refuseHold(String(decoding: reply.body, as: UTF8.self))
+            return batch.recordRefusedHold(String(decoding: reply.body, as: UTF8.self))
         }
         let request = messages.message(for: batch.script.step(at: index), replyQueue: publisher.replyQueue, held: seat)
         try publisher.send(request, on: &connection)

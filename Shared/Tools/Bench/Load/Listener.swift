@@ -8,13 +8,13 @@ final class Listener: Sendable {
     /// Whose outcomes it receives.
     enum Source: Equatable, Sendable {
         /// Everybody's, in a temporary queue.
-        case everybody
+        case allPublishers
         /// One publisher's, in a quorum queue that stays, or in a temporary one.
         case publisher(String, isDurable: Bool)
     }
 
     private struct State {
-        var followed: (batch: RequestBatch, messages: ScriptMessages)?
+        var tracked: (batch: RequestBatch, messages: ScriptMessages)?
         var replyQueue = ""
         var failure: (any Error)?
         var isStopped = false
@@ -25,7 +25,7 @@ final class Listener: Sendable {
     private let state = Locked(State())
 
     private static let outcomeChannel: UInt16 = 1
-    private static let answerChannel: UInt16 = 2
+    private static let replyChannel: UInt16 = 2
 
     private init(_ source: Source) { self.source = source }
 
@@ -39,8 +39,8 @@ final class Listener: Sendable {
     }
 
     /// Records the outcomes and answers in this batch from now on.
-    func follow(_ batch: RequestBatch, _ messages: ScriptMessages) {
-        state.withLock { $0.followed = (batch, messages) }
+    func track(_ batch: RequestBatch, _ messages: ScriptMessages) {
+        state.withLock { $0.tracked = (batch, messages) }
     }
 
     /// The temporary queue from which it takes answers.
@@ -64,7 +64,7 @@ final class Listener: Sendable {
             isReady = true
             ready.resume()
             while !state.withLock({ $0.isStopped }) {
-                if try receive(on: &connection) == 0 { wait(for: connection.socket, until: steadyNow + 100_000_000) }
+                if try receive(on: &connection) == 0 { wait(for: connection.socket, until: monotonicNow + 100_000_000) }
             }
             connection.close()
         } catch {
@@ -93,10 +93,10 @@ final class Listener: Sendable {
         }
         try connection.consume(queue, prefetch: 1_024, channel: channel, noAck: !isDurable)
 
-        try connection.openChannel(Self.answerChannel)
-        let answers = try connection.declareQueue("", isDurable: false, channel: Self.answerChannel).name
-        try connection.consume(answers, prefetch: 0, channel: Self.answerChannel, noAck: true)
-        state.withLock { $0.replyQueue = answers }
+        try connection.openChannel(Self.replyChannel)
+        let replies = try connection.declareQueue("", isDurable: false, channel: Self.replyChannel).name
+        try connection.consume(replies, prefetch: 0, channel: Self.replyChannel, noAck: true)
+        state.withLock { $0.replyQueue = replies }
     }
 
     /// Takes up to 256 messages that have arrived, acknowledges them together, and returns their number.
@@ -105,7 +105,7 @@ final class Listener: Sendable {
         var lastOutcome: UInt64?
         while count < 256, let incoming = try connection.next() {
             guard case .delivery(let delivery) = incoming else { continue }
-            take(delivery)
+            handle(delivery)
             count += 1
             if delivery.channel == Self.outcomeChannel { lastOutcome = delivery.tag }
         }
@@ -115,12 +115,14 @@ final class Listener: Sendable {
         return count
     }
 
-    private func take(_ delivery: AMQPDelivery) {
-        guard let (batch, messages) = state.withLock({ $0.followed }) else { return }
-        if delivery.channel == Self.answerChannel {
-            if let (index, isRight) = messages.judge(answer: delivery.message) { batch.answer(index, isRight: isRight) }
-        } else if let (index, isRight) = messages.judge(event: delivery.message) {
-            batch.arrive(index, isRight: isRight)
+    private func handle(_ delivery: AMQPDelivery) {
+        guard let (batch, messages) = state.withLock({ $0.tracked }) else { return }
+        if delivery.channel == Self.replyChannel {
+            if let (index, isCorrect) = messages.classify(reply: delivery.message) {
+                batch.recordReply(index, isCorrect: isCorrect)
+            }
+        } else if let (index, isCorrect) = messages.classify(event: delivery.message) {
+            batch.recordOutcome(index, isCorrect: isCorrect)
         }
     }
 }

@@ -23,7 +23,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     var preparation: LoadKind { self == .trip ? .family : .seat }
 
     /// Whether the commands have a `reply_to`.
-    var isAnswered: Bool { self == .day || self == .answered || holdsSeats }
+    var expectsReplies: Bool { self == .day || self == .answered || holdsSeats }
 
     /// Whether each seat is held before it is booked.
     var holdsSeats: Bool { self == .checkout || self == .rush || self == .browse }

@@ -30,7 +30,7 @@ struct NumberedRequests: Sendable {
     /// Finds the number of this run's request in a request or outcome; nil if it belongs to another run.
     func number(in body: [UInt8]) -> Int? {
         var next = 0
-        while let start = body.index(behind: mark, from: next) {
+        while let start = body.index(following: quotedPrefix, from: next) {
             next = start
             let digits = body[start...].prefix { (0x30...0x39).contains($0) }
             // Event ids also begin with the request's id.
@@ -42,10 +42,10 @@ struct NumberedRequests: Sendable {
         return nil
     }
 
-    private let mark: [UInt8]
+    private let quotedPrefix: [UInt8]
 
     init(prefix: String) {
         self.prefix = prefix
-        mark = Array("\"\(prefix)-".utf8)
+        quotedPrefix = Array("\"\(prefix)-".utf8)
     }
 }

@@ -13,7 +13,7 @@ struct Publisher: Sendable {
     /// The limit when they are sent at a rate. Beyond it the broker can't keep up, and the rest waits.
     private static let scheduledWindow = 20_000
     /// The limit of commands that wait for their answer. A service drops answers if too many pile up in it.
-    private static let answerWindow = 5_000
+    private static let replyWindow = 5_000
     /// The number of requests sent before confirms are read again.
     static let burst = 64
 
@@ -35,34 +35,34 @@ struct Publisher: Sendable {
     private func publishCommands(of batch: RequestBatch, on connection: inout AMQPConnection) throws {
         let script = batch.script
         let schedule = batch.begin()
-        let room = schedule.rate == nil ? Self.window : Self.scheduledWindow
+        let maxUnconfirmed = schedule.rate == nil ? Self.window : Self.scheduledWindow
         // The indices of each command's outcomes, in the order of the delivery tags.
         var published: [Range<Int>] = []
         var next = 0
         var counts = batch.counts
-        func hasRoom() -> Bool {
-            let unanswered = script.kind.isAnswered ? published.count - counts.answers : 0
-            return next < script.count && next - counts.confirmed < room && unanswered < Self.answerWindow
+        func canPublish() -> Bool {
+            let unanswered = script.kind.expectsReplies ? published.count - counts.replies : 0
+            return next < script.count && next - counts.confirmed < maxUnconfirmed && unanswered < Self.replyWindow
         }
         func due() -> UInt64 { batch.keepsSchedule ? schedule.due(next) : schedule.start }
         while counts.confirmed < script.count {
             if batch.isStopped { throw CancellationError() }
             let end = next + Self.burst
-            while next < end, hasRoom(), due() <= steadyNow, connection.isWritable {
+            while next < end, canPublish(), due() <= monotonicNow, connection.isWritable {
                 let step = script.step(at: next)
                 try send(messages.message(for: step, replyQueue: replyQueue), on: &connection)
                 published.append(step.indices)
                 next = step.indices.upperBound
             }
             try connection.flush()
-            batch.send(next)
+            batch.recordSent(next)
             while let incoming = try connection.next() {
                 try Self.check(incoming)
                 guard case .confirmed(let tag, let multiple, _) = incoming else { continue }
-                batch.confirm(published[Int(tag) - 1], multiple: multiple)
+                batch.recordConfirm(published[Int(tag) - 1], multiple: multiple)
             }
             counts = batch.counts
-            Self.pause(connection.socket, until: hasRoom() && connection.isWritable ? due() : nil)
+            Self.pause(connection.socket, until: canPublish() && connection.isWritable ? due() : nil)
         }
     }
 
@@ -76,7 +76,7 @@ struct Publisher: Sendable {
     /// Waits until the broker sends something or the next command is due.
     /// - Parameter due: nil if no command can be sent at present.
     static func pause(_ socket: Int32, until due: UInt64?) {
-        let soon = steadyNow + 1_000_000
+        let soon = monotonicNow + 1_000_000
         wait(for: socket, until: min(due ?? soon, soon + 100_000_000))
     }
 

@@ -27,7 +27,7 @@ final class RequestBatch: Sendable {
     struct Counts: Equatable, Sendable {
         var confirmed = 0
         var arrived = 0
-        var answers = 0
+        var replies = 0
         /// Checkouts that ended without a request.
         var refusedHolds = 0
         var answeredSearches = 0
@@ -40,27 +40,27 @@ final class RequestBatch: Sendable {
         var sent = 0
         var confirmed: [UInt64]
         var arrived: [UInt64]
-        var isAnswered: [Bool]
+        var hasReply: [Bool]
         /// The times of the replies to searches, by the number of the search.
-        var searched: [UInt64]
+        var searchReplies: [UInt64]
         /// The number of commands that ask for an answer.
-        let asked: Int
+        let expectedReplies: Int
         var counts = Counts()
         /// The first index without a confirm.
-        var oldest = 0
+        var firstUnconfirmed = 0
         /// Repeated outcomes.
         var duplicates = 0
         /// Outcomes and answers other than those that were asked for.
         var rejected = 0
         /// The outcomes that were asked for, without duplicates.
-        var rightOutcomes = 0
+        var correctOutcomes = 0
         /// The reply to the first refused hold.
         var firstRefusal: String?
         /// Replies that did not list exactly the matching flights, and the first of these replies.
         var wrongSearches = 0
         var firstWrongSearch: String?
         /// When the last outcome or answer arrived.
-        var last: UInt64 = 0
+        var lastArrival: UInt64 = 0
     }
 
     let script: Script
@@ -73,77 +73,80 @@ final class RequestBatch: Sendable {
         let none = [UInt64](repeating: 0, count: script.count)
         state = Locked(
             Journal(
-                script: script, schedule: Schedule(start: steadyNow, rate: rate), confirmed: none, arrived: none,
-                isAnswered: Array(repeating: false, count: script.count),
-                searched: Array(repeating: 0, count: script.searches),
-                asked: script.kind.isAnswered ? script.steps.count { _ in true } : 0))
+                script: script, schedule: Schedule(start: monotonicNow, rate: rate), confirmed: none, arrived: none,
+                hasReply: Array(repeating: false, count: script.count),
+                searchReplies: Array(repeating: 0, count: script.searches),
+                expectedReplies: script.kind.expectsReplies ? script.steps.count { _ in true } : 0))
     }
 
     var journal: Journal { state.withLock { $0 } }
     var counts: Counts { state.withLock { $0.counts } }
 
     /// Every outcome and every answer has arrived.
-    var isOver: Bool {
+    var isFinished: Bool {
         state.withLock { journal in
             let refused = journal.counts.refusedHolds
-            return journal.counts.arrived + refused == script.count && journal.counts.answers + refused == journal.asked
+            return journal.counts.arrived + refused == script.count
+                && journal.counts.replies + refused == journal.expectedReplies
         }
     }
 
     /// Starts the schedule now.
     func begin() -> Schedule {
         state.withLock { journal in
-            journal.schedule.start = steadyNow
+            journal.schedule.start = monotonicNow
             return journal.schedule
         }
     }
 
     /// Records that the commands before this index have been sent.
-    func send(_ count: Int) { state.withLock { $0.sent = count } }
+    func recordSent(_ count: Int) { state.withLock { $0.sent = count } }
 
     /// Records the confirm of a command; `multiple` includes all before it.
-    func confirm(_ indices: Range<Int>, multiple: Bool) {
-        let now = steadyNow
+    func recordConfirm(_ indices: Range<Int>, multiple: Bool) {
+        let now = monotonicNow
         state.withLock { journal in
-            let start = multiple ? min(journal.oldest, indices.lowerBound) : indices.lowerBound
+            let start = multiple ? min(journal.firstUnconfirmed, indices.lowerBound) : indices.lowerBound
             for index in start..<indices.upperBound where journal.confirmed[index] == 0 {
                 journal.confirmed[index] = now
                 journal.counts.confirmed += 1
             }
-            while journal.oldest < script.count, journal.confirmed[journal.oldest] != 0 { journal.oldest += 1 }
+            while journal.firstUnconfirmed < script.count, journal.confirmed[journal.firstUnconfirmed] != 0 {
+                journal.firstUnconfirmed += 1
+            }
         }
     }
 
     /// Records an outcome.
-    func arrive(_ index: Int, isRight: Bool) {
-        let now = steadyNow
+    func recordOutcome(_ index: Int, isCorrect: Bool) {
+        let now = monotonicNow
         state.withLock { journal in
-            if !isRight { journal.rejected += 1 }
+            if !isCorrect { journal.rejected += 1 }
             guard journal.arrived[index] == 0 else {
                 journal.duplicates += 1
                 return
             }
             journal.arrived[index] = now
             journal.counts.arrived += 1
-            if isRight { journal.rightOutcomes += 1 }
-            journal.last = now
+            if isCorrect { journal.correctOutcomes += 1 }
+            journal.lastArrival = now
         }
     }
 
     /// Records the answer to a command. Answers may come twice.
-    func answer(_ index: Int, isRight: Bool) {
-        let now = steadyNow
+    func recordReply(_ index: Int, isCorrect: Bool) {
+        let now = monotonicNow
         state.withLock { journal in
-            if !isRight { journal.rejected += 1 }
-            guard !journal.isAnswered[index] else { return }
-            journal.isAnswered[index] = true
-            journal.counts.answers += 1
-            journal.last = now
+            if !isCorrect { journal.rejected += 1 }
+            guard !journal.hasReply[index] else { return }
+            journal.hasReply[index] = true
+            journal.counts.replies += 1
+            journal.lastArrival = now
         }
     }
 
     /// Records that a checkout will have no outcome.
-    func refuseHold(_ reply: String) {
+    func recordRefusedHold(_ reply: String) {
         state.withLock { journal in
             journal.rejected += 1
             journal.counts.refusedHolds += 1
@@ -153,21 +156,21 @@ final class RequestBatch: Sendable {
 
     /// Records the reply to a search.
     /// - Returns: the index of the search's checkout, if this reply was the last that the checkout waited for.
-    func answerSearch(_ number: Int) -> Int? {
-        let now = steadyNow
+    func recordSearchReply(_ number: Int) -> Int? {
+        let now = monotonicNow
         let searches = script.kind.searches
         let index = number / searches
         return state.withLock { journal in
-            guard journal.searched[number] == 0 else { return nil }
-            journal.searched[number] = now
+            guard journal.searchReplies[number] == 0 else { return nil }
+            journal.searchReplies[number] = now
             journal.counts.answeredSearches += 1
-            journal.last = now
-            return journal.searched[index * searches..<(index + 1) * searches].contains(0) ? nil : index
+            journal.lastArrival = now
+            return journal.searchReplies[index * searches..<(index + 1) * searches].contains(0) ? nil : index
         }
     }
 
     /// Records that the reply to a search is wrong.
-    func rejectSearch(_ reply: String) {
+    func recordWrongSearch(_ reply: String) {
         state.withLock { journal in
             journal.wrongSearches += 1
             journal.firstWrongSearch = journal.firstWrongSearch ?? reply

@@ -14,7 +14,7 @@ struct Script: Sendable {
     }
 
     /// An outcome's command within the pattern.
-    private struct Place {
+    private struct Slot {
         let action: Action
         /// The command's position among the commands, and that of its first outcome among the outcomes.
         let position, start: Int
@@ -28,25 +28,25 @@ struct Script: Sendable {
     let seatsPerFlight: Int
     /// The number of confirmed bookings that it needs, to change or cancel them.
     let earlierBookings: Int
-    private let places: [Place]
-    /// Where in `places` the changes and cancellations are.
-    private let aftersales: [Int]
+    private let slots: [Slot]
+    /// Where in `slots` the changes and cancellations are.
+    private let amendments: [Int]
 
     init(_ kind: LoadKind, first: Int, count: Int) {
-        var places: [Place] = []
+        var slots: [Slot] = []
         for (position, action) in kind.pattern.enumerated() {
-            places += repeatElement(
-                Place(action: action, position: position, start: places.count), count: action.outcomes)
+            slots += repeatElement(
+                Slot(action: action, position: position, start: slots.count), count: action.outcomes)
         }
-        let aftersales = places.indices.filter { !places[$0].action.isBooking }
-        let (whole, rest) = count.quotientAndRemainder(dividingBy: places.count)
-        let seats = places.count { $0.action.takesSeats }
-        let patterns = whole + min(rest, 1)
+        let amendments = slots.indices.filter { !slots[$0].action.isBooking }
+        let (fullPatterns, remainder) = count.quotientAndRemainder(dividingBy: slots.count)
+        let seats = slots.count { $0.action.takesSeats }
+        let patterns = fullPatterns + min(remainder, 1)
         self.kind = kind
         self.first = first
         self.count = count
-        self.places = places
-        self.aftersales = aftersales
+        self.slots = slots
+        self.amendments = amendments
         if kind.searches > 0 {
             // Every flight keeps enough free seats to match each search.
             seatsPerFlight = 180 + count / Timetable.size
@@ -56,7 +56,7 @@ struct Script: Sendable {
             seatsPerFlight = kind == .rush ? min(count, 1_000_000) : 180
             flights = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
         }
-        earlierBookings = whole * aftersales.count + aftersales.count { $0 < rest }
+        earlierBookings = fullPatterns * amendments.count + amendments.count { $0 < remainder }
     }
 
     /// The number of searches before all checkouts.
@@ -64,25 +64,25 @@ struct Script: Sendable {
 
     /// The command that causes the outcome with this index.
     func step(at index: Int) -> Step {
-        let (pattern, offset) = index.quotientAndRemainder(dividingBy: places.count)
-        let place = places[offset]
-        let start = index - offset + place.start
-        let end = start + place.action.outcomes
-        if let rank = aftersales.firstIndex(of: place.start) {
-            let booking = first - earlierBookings + pattern * aftersales.count + rank
+        let (pattern, offset) = index.quotientAndRemainder(dividingBy: slots.count)
+        let slot = slots[offset]
+        let start = index - offset + slot.start
+        let end = start + slot.action.outcomes
+        if let rank = amendments.firstIndex(of: slot.start) {
+            let booking = first - earlierBookings + pattern * amendments.count + rank
             // Passengers who travel alone are also changed alone.
             if end > count {
                 return Step(action: .change, indices: index..<index + 1, booking: booking + index - start, flight: nil)
             }
-            return Step(action: place.action, indices: start..<end, booking: booking, flight: nil)
+            return Step(action: slot.action, indices: start..<end, booking: booking, flight: nil)
         }
         // All flights are on sale at once, and fill evenly.
-        let flight = place.action.takesSeats ? (pattern + place.position) % flights : nil
+        let flight = slot.action.takesSeats ? (pattern + slot.position) % flights : nil
         // Those of a last family that doesn't fit travel alone.
         if end > count {
             return Step(action: .seat, indices: index..<index + 1, booking: first + index, flight: flight)
         }
-        return Step(action: place.action, indices: start..<end, booking: first + start, flight: flight)
+        return Step(action: slot.action, indices: start..<end, booking: first + start, flight: flight)
     }
 
     /// The commands in their order.
@@ -94,9 +94,9 @@ struct Script: Sendable {
     func index(ofBooking number: Int) -> Int? { 0..<count ~= number - first ? number - first : nil }
 
     /// The index of the change or cancellation of an earlier booking; nil if this script has none.
-    func index(ofAftersale number: Int) -> Int? {
+    func index(ofAmendment number: Int) -> Int? {
         let rank = number - (first - earlierBookings)
         guard 0..<earlierBookings ~= rank else { return nil }
-        return rank / aftersales.count * places.count + aftersales[rank % aftersales.count]
+        return rank / amendments.count * slots.count + amendments[rank % amendments.count]
     }
 }

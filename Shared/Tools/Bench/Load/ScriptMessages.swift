@@ -53,7 +53,7 @@ struct ScriptMessages: Sendable {
         message.contentType = "application/json"
         message.messageID = requests.id(script.first + step.indices.lowerBound)
         if script.kind.isFromShop { message.appID = requests.prefix }
-        if script.kind.isAnswered {
+        if script.kind.expectsReplies {
             message.replyTo = replyQueue
             message.correlationID = "\(script.first + step.indices.lowerBound)"
         }
@@ -104,33 +104,35 @@ struct ScriptMessages: Sendable {
 
     /// Finds the outcome that an event is, and whether it is the one that its command asked for.
     /// - Returns: nil if the event is not about this script.
-    func judge(event: AMQPMessage) -> (index: Int, isRight: Bool)? {
+    func classify(event: AMQPMessage) -> (index: Int, isCorrect: Bool)? {
         guard let number = requests.number(in: event.body) else { return nil }
         guard event.type == RoutingKey.bookingChanged || event.type == RoutingKey.bookingCancelled else {
             guard let index = script.index(ofBooking: number) else { return nil }
             // With `--raw` the messages have no type.
             return (index, event.type == nil || event.type == RoutingKey.bookingConfirmed)
         }
-        guard let index = script.index(ofAftersale: number) else { return nil }
+        guard let index = script.index(ofAmendment: number) else { return nil }
         let step = script.step(at: index)
         if step.action == .cancellation { return (index, event.type == RoutingKey.bookingCancelled) }
-        return (index, event.type == RoutingKey.bookingChanged && event.has("\"\(Self.newName(step.booking))\""))
+        return (
+            index, event.type == RoutingKey.bookingChanged && event.bodyContains("\"\(Self.newName(step.booking))\"")
+        )
     }
 
     /// The same for an answer, which counts for the first outcome of its command.
-    func judge(answer: AMQPMessage) -> (index: Int, isRight: Bool)? {
-        guard let index = index(ofAnswer: answer) else { return nil }
+    func classify(reply: AMQPMessage) -> (index: Int, isCorrect: Bool)? {
+        guard let index = index(ofReply: reply) else { return nil }
         let isBooking = script.step(at: index).action.isBooking
-        return (index, answer.has(isBooking ? #""status":"confirmed""# : #""ok":true"#))
+        return (index, reply.bodyContains(isBooking ? #""status":"confirmed""# : #""ok":true"#))
     }
 
     /// The index of the first outcome of the answered command; nil if the command is not of this script.
-    func index(ofAnswer answer: AMQPMessage) -> Int? {
-        answer.correlationID.flatMap { Int($0) }.flatMap(script.index(ofBooking:))
+    func index(ofReply reply: AMQPMessage) -> Int? {
+        reply.correlationID.flatMap { Int($0) }.flatMap(script.index(ofBooking:))
     }
 }
 
 extension AMQPMessage {
     /// Searches the body. Decoding it would take CPU time from what is measured.
-    fileprivate func has(_ text: String) -> Bool { body.index(behind: Array(text.utf8)) != nil }
+    fileprivate func bodyContains(_ text: String) -> Bool { body.index(following: Array(text.utf8)) != nil }
 }

@@ -6,7 +6,7 @@ struct SearchPublisher {
     /// The limit of unanswered searches. A longer queue could make searches expire, which they do after 30 s.
     static let window = 200
     /// Distinguishes the correlation ids of searches from those of holds.
-    private static let mark = "s"
+    private static let correlationPrefix = "s"
 
     private let timetable: Timetable
     private let appID: String
@@ -27,7 +27,7 @@ struct SearchPublisher {
         message.isPersistent = false
         message.appID = appID
         message.replyTo = replyQueue
-        message.correlationID = "\(Self.mark)\(number)"
+        message.correlationID = "\(Self.correlationPrefix)\(number)"
         try connection.publish(
             message, to: Exchange.bookings, routingKey: RoutingKey.queryFlights, isMandatory: true, isBuffered: true,
             channel: channel)
@@ -36,12 +36,13 @@ struct SearchPublisher {
     /// Records a reply, if it belongs to a search.
     /// - Returns: the index of the checkout whose searches are all answered as a result.
     func record(_ reply: AMQPMessage) -> Int? {
-        guard let id = reply.correlationID, id.hasPrefix(Self.mark), let number = Int(id.dropFirst()) else {
+        guard let id = reply.correlationID, id.hasPrefix(Self.correlationPrefix), let number = Int(id.dropFirst())
+        else {
             return nil
         }
-        if !timetable.isRight(reply.body, forSearch: number) {
-            batch.rejectSearch(String(decoding: reply.body, as: UTF8.self))
+        if !timetable.isCorrect(reply.body, forSearch: number) {
+            batch.recordWrongSearch(String(decoding: reply.body, as: UTF8.self))
         }
-        return batch.answerSearch(number)
+        return batch.recordSearchReply(number)
     }
 }

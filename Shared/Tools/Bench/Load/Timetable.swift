@@ -52,16 +52,17 @@ struct Timetable: Sendable {
 
     /// Whether a reply lists exactly the matching flights, in order. Decoding the reply would take CPU time from the
     /// measured services.
-    func isRight(_ reply: [UInt8], forSearch number: Int) -> Bool {
+    func isCorrect(_ reply: [UInt8], forSearch number: Int) -> Bool {
         let (route, days, _) = Self.search(number)
         let first = days.lowerBound * Self.flightsPerDay + route
         var position = 0
         for flight in stride(from: first, to: days.upperBound * Self.flightsPerDay, by: Self.routes) {
-            guard let start = reply.index(behind: Self.idKey, from: position), reply[start...].starts(with: ids[flight])
+            guard let start = reply.index(following: Self.idKey, from: position),
+                reply[start...].starts(with: ids[flight])
             else { return false }
             position = start
         }
-        return reply.index(behind: Self.idKey, from: position) == nil
+        return reply.index(following: Self.idKey, from: position) == nil
     }
 
     /// Of every 50 searches, 40 cover a day, 8 a week and 2 a month. The route, the dates and the seats are random.

@@ -13,21 +13,21 @@ struct Mailing: Codable, Sendable {
     var isComplete: Bool { confirmations == bookings }
 
     /// Measures with the default number of connections, and with more.
-    static func measure(_ bookings: Int, _ stage: Stage, _ session: Session) async throws -> [Mailing] {
+    static func measure(_ bookings: Int, _ testbed: Testbed, _ session: Session) async throws -> [Mailing] {
         var results: [Mailing] = []
         for connections in [nil, 32] {
             session.log.line("Mails with \(connections.map { "\($0)" } ?? "the default number of") connections")
-            await stage.end("notifier")
-            results.append(try await measure(bookings, connections: connections, stage, session))
+            await testbed.end("notifier")
+            results.append(try await measure(bookings, connections: connections, testbed, session))
         }
-        await stage.end("notifier")
-        try stage.start("notifier")
-        try await stage.system.ready()
+        await testbed.end("notifier")
+        try testbed.start("notifier")
+        try await testbed.system.ready()
         return results
     }
 
     private static func measure(
-        _ bookings: Int, connections: Int?, _ stage: Stage, _ session: Session
+        _ bookings: Int, connections: Int?, _ testbed: Testbed, _ session: Session
     ) async throws -> Mailing {
         let batch = try await session.newBatch(rate: nil, count: bookings)
         try await session.publish(batch)
@@ -40,14 +40,14 @@ struct Mailing: Codable, Sendable {
             "SMTP_URL": "smtp://127.0.0.1:\(server.port)?starttls=never", "MAIL_FROM": "bookings@example.com",
         ]
         settings["MAIL_CONNECTIONS"] = connections.map { "\($0)" }
-        try stage.start("notifier", environment: settings)
-        let start = steadyNow
+        try testbed.start("notifier", environment: settings)
+        let start = monotonicNow
         while true {
             try await Task.sleep(for: .milliseconds(500))
             let mails = server.mails
             let result = Mailing(mails, about: ids, connections: connections)
             let last = mails.last?.time ?? start
-            if result.isComplete || .nanoseconds(steadyNow - last) > Session.stallTimeout { return result }
+            if result.isComplete || .nanoseconds(monotonicNow - last) > Session.stallTimeout { return result }
         }
     }
 

@@ -16,7 +16,7 @@ final class SlowMailServer: Sendable {
 
     let port: Int
     private let listener: Int32
-    private let taken = Locked<[Mail]>([])
+    private let accepted = Locked<[Mail]>([])
 
     init() throws {
         let port = try FreePort.take()
@@ -40,37 +40,37 @@ final class SlowMailServer: Sendable {
     }
 
     /// The mails so far, in their order.
-    var mails: [Mail] { taken.withLock { $0 } }
+    var mails: [Mail] { accepted.withLock { $0 } }
 
     /// Takes no more connections.
     func stop() { shutdown(listener, Int32(SHUT_RDWR)) }
 
     private func serve() {
         while case let connection = accept(listener, nil, nil), connection >= 0 || errno == EINTR {
-            if connection >= 0 { Thread.detachNewThread { self.talk(on: connection) } }
+            if connection >= 0 { Thread.detachNewThread { self.runSession(on: connection) } }
         }
         close(listener)
     }
 
-    private func talk(on connection: Int32) {
+    private func runSession(on connection: Int32) {
         guard let input = fdopen(connection, "r") else { return }
         defer { fclose(input) }
-        func say(_ reply: String) { send(connection, reply + "\r\n", reply.utf8.count + 2, Int32(MSG_NOSIGNAL)) }
+        func respond(_ reply: String) { send(connection, reply + "\r\n", reply.utf8.count + 2, Int32(MSG_NOSIGNAL)) }
         // RFC 5321 allows lines of 1,000 bytes.
         var buffer = [CChar](repeating: 0, count: 1_024)
         func line() -> String? {
             buffer.withUnsafeMutableBufferPointer { fgets($0.baseAddress, 1_024, input).map { String(cString: $0) } }
         }
-        say("220 mail.example.com")
+        respond("220 mail.example.com")
         while let command = line() {
-            if command.hasPrefix("QUIT") { return say("221 bye") }
+            if command.hasPrefix("QUIT") { return respond("221 bye") }
             if command.hasPrefix("DATA") {
-                say("354 go on")
+                respond("354 go on")
                 guard let id = Self.messageID(line) else { return }
                 Thread.sleep(forTimeInterval: Double(Self.milliseconds) / 1_000)
-                taken.withLock { $0.append(Mail(id: id, time: steadyNow)) }
+                accepted.withLock { $0.append(Mail(id: id, time: monotonicNow)) }
             }
-            say("250 ok")
+            respond("250 ok")
         }
     }
 

@@ -23,7 +23,7 @@ struct LogPlot {
     /// Describes the plot for screen readers.
     let description: String
     /// The labels of the horizontal axis, with their positions (0 to 1).
-    let marks: [(x: Double, name: String)]
+    let ticks: [(x: Double, name: String)]
     let lines: [Line]
     /// The shaded part of the horizontal axis.
     var shade: ClosedRange<Double>?
@@ -35,7 +35,7 @@ struct LogPlot {
         return low...max(low + 1, Int(log10(times.max() ?? 1).rounded(.up)))
     }
 
-    private func x(_ place: Double) -> Double { Self.left + place * (Self.width - Self.left - Self.right) }
+    private func x(_ position: Double) -> Double { Self.left + position * (Self.width - Self.left - Self.right) }
 
     private func y(_ milliseconds: Double) -> Double {
         let decades = decades
@@ -79,9 +79,9 @@ struct LogPlot {
     }
 
     @HTMLBuilder private var verticalGridLines: HTML {
-        for mark in marks {
-            SVG.verticalLine(class: "grid", x: x(mark.x), from: Self.top, to: Self.bottom)
-            SVG.text(mark.name, class: "middle", x: x(mark.x), y: Self.bottom + 22)
+        for tick in ticks {
+            SVG.verticalLine(class: "grid", x: x(tick.x), from: Self.top, to: Self.bottom)
+            SVG.text(tick.name, class: "middle", x: x(tick.x), y: Self.bottom + 22)
         }
     }
 

@@ -6,9 +6,9 @@ import Foundation
 
 extension Results {
     var page: Page {
-        Page(title: sentence, style: LogPlot.style) {
+        Page(title: headline, style: LogPlot.style) {
             tag("p", ["class": "about"]) { "Caramelo benchmark, \(setup.description)" }
-            tag("h1") { sentence }
+            tag("h1") { headline }
             tag("p", ["class": isComplete ? "good" : "bad"]) { conclusion }
         } main: {
             curves
@@ -24,7 +24,9 @@ extension Results {
     }
 
     private var conclusion: String {
-        func pair(_ told: Int, _ found: Int) -> String { "\(NumberFormat.count(found)) of \(NumberFormat.count(told))" }
+        func pair(_ expected: Int, _ found: Int) -> String {
+            "\(NumberFormat.count(found)) of \(NumberFormat.count(expected))"
+        }
         let numbers = """
             the system has \(pair(booked, counted)) bookings, \(pair(cancelled, countedCancelled)) cancellations and \
             \(pair(seats, countedSeats)) seats
@@ -35,8 +37,8 @@ extension Results {
     }
 
     /// The most important result in one line.
-    private var sentence: String {
-        if let scaling { return scaling.sentence }
+    private var headline: String {
+        if let scaling { return scaling.headline }
         guard let kind = mainKind else { return "A benchmark" }
         guard let own = median(of: kind.rawValue) else {
             let slowest = rates.last { $0.name == kind.rawValue }
@@ -65,14 +67,14 @@ extension Results {
                     return (-log10(distance) / nines, point.milliseconds)
                 })
         }
-        let marks = [
+        let ticks = [
             (0.0, "0"), (1, "90 %"), (2, "99 %"), (3, "99.9 %"), (4, "99.99 %"), (5, "99.999 %"), (6, "99.9999 %"),
         ]
         let plot = LogPlot(
             title: "Latency by percentile",
             description: lines.map { "\($0.name): up to \(($0.points.last?.milliseconds ?? 0).milliseconds)" }
                 .joined(separator: "; "),
-            marks: marks.filter { $0.0 <= nines }.map { ($0.0 / nines, $0.1) }, lines: lines)
+            ticks: ticks.filter { $0.0 <= nines }.map { ($0.0 / nines, $0.1) }, lines: lines)
         return tag("section") {
             tag("h2") { "Latency by percentile" }
             tag("p") { "From when a request was due, even if it could not be sent then, until its outcome arrived." }
@@ -84,10 +86,10 @@ extension Results {
 extension Results.Setup {
     /// The place and time of the run in one line.
     var description: String {
-        let place =
+        let location =
             deployment ?? "\(processors) processors (\(processor)), \(gigabytes) GB, servers on the same machine"
         let replicas = replicas.map { ", \($0) of each service" } ?? ""
         let stored = stored.map { $0 > 0 ? ", \(NumberFormat.count($0)) bookings stored before" : "" } ?? ""
-        return "\(place)\(replicas)\(stored), \(at)"
+        return "\(location)\(replicas)\(stored), \(at)"
     }
 }

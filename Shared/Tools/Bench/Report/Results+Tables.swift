@@ -6,7 +6,7 @@ extension Results {
     var tables: [ResultTable] {
         [
             throughputTable, latencyTable, browseTable, searchTable, partsTable, costTable, searchCostTable, mailTable,
-            backlogTable, choresTable, startUpTable,
+            backlogTable, maintenanceTable, startUpTable,
         ] + (scaling?.tables ?? [])
     }
 
@@ -49,8 +49,8 @@ extension Results {
             rows: searches.map { search in
                 let latency = search.latency
                 let counts = [search.flights, latency.count, search.wrong]
-                let figures = [latency.p50, latency.p90, latency.p99, latency.p50 / searches[0].latency.p50]
-                return counts.map { NumberFormat.count($0) } + figures.map { $0.decimals(2) }
+                let values = [latency.p50, latency.p90, latency.p99, latency.p50 / searches[0].latency.p50]
+                return counts.map { NumberFormat.count($0) } + values.map { $0.decimals(2) }
             })
     }
 
@@ -71,8 +71,8 @@ extension Results {
         let loads = loads
         let names = loads.count > 1 ? loads[0].parts.map(\.name) : []
         let rows = names.enumerated().map { index, name -> [String] in
-            let most = (throughput + rates).flatMap(\.parts).filter { $0.name == name }.map(\.megabytesMost).max() ?? 0
-            return [name] + loads.map { $0.parts[index].processorMilliseconds.decimals(3) } + [most.decimals(1)]
+            let peak = (throughput + rates).flatMap(\.parts).filter { $0.name == name }.map(\.megabytesPeak).max() ?? 0
+            return [name] + loads.map { $0.parts[index].processorMilliseconds.decimals(3) } + [peak.decimals(1)]
         }
         let headings = loads.map { load in load.rate.map { "\(NumberFormat.count(Int($0)))/s" } ?? "Full load" }
         return ResultTable(
@@ -92,19 +92,19 @@ extension Results {
 
     private var backlogTable: ResultTable {
         guard let backlog else { return Self.table(of: [], "", "") }
-        let paces = backlog.tenths.map { NumberFormat.count(Int($0)) }.joined(separator: ", ")
+        let rateList = backlog.tenths.map { NumberFormat.count(Int($0)) }.joined(separator: ", ")
         return Self.table(
             of: backlog.parts, "Backlog of \(NumberFormat.count(backlog.requests)) requests",
             """
             \(NumberFormat.count(Int(backlog.outcomesPerSecond))) outcomes per second since the services started; the first after \
-            \(backlog.secondsToFirst.decimals(1)) s, the last after \(backlog.seconds.decimals(1)) s; by tenths \(paces) per \
+            \(backlog.secondsToFirst.decimals(1)) s, the last after \(backlog.seconds.decimals(1)) s; by tenths \(rateList) per \
             second, so the last tenth had \(backlog.evenness.decimals(2)) times the pace of the first
             """)
     }
 
-    private var choresTable: ResultTable {
+    private var maintenanceTable: ResultTable {
         ResultTable(
-            "With \(NumberFormat.count(setup.stored ?? 0)) bookings stored", "at \(Chores.rate) bookings a second",
+            "With \(NumberFormat.count(setup.stored ?? 0)) bookings stored", "at \(Maintenance.rate) bookings a second",
             headings: ["Work", "Seconds", "Longest outcome ms", "Longest lock ms"],
             rows: chores.map {
                 [
@@ -123,7 +123,7 @@ extension Results {
     private static func table(of parts: [Measurement.Part], _ title: String, _ caption: String) -> ResultTable {
         var rows = parts.map { part in
             [part.name, "\(part.processes)", part.processorMilliseconds.decimals(3)]
-                + [part.megabytesBefore, part.megabytesMost, part.megabytesAfter].map { $0.decimals(1) }
+                + [part.megabytesBefore, part.megabytesPeak, part.megabytesAfter].map { $0.decimals(1) }
         }
         // The services have names in lower case without blanks.
         let services = parts.filter { $0.name.first?.isLowercase == true && !$0.name.contains(" ") }

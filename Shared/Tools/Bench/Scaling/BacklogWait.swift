@@ -21,15 +21,15 @@ struct BacklogWait: Codable, Sendable {
     /// Queues the backlog while booking-intake is stopped. From its first outcome to its last, the other publisher
     /// sends commands at a steady rate.
     static func measure(
-        _ kind: LoadKind, backlog count: Int, of busy: Session, delaying other: Session, _ stage: Stage
+        _ kind: LoadKind, backlog count: Int, of busy: Session, delaying other: Session, _ testbed: Testbed
     ) async throws -> BacklogWait {
         busy.log.line("Waits behind another publisher's backlog of \(NumberFormat.count(count)): \(kind)")
         let backlog = try await busy.newBatch(kind, rate: nil, count: count)
         // Enough commands to outlast a backlog that shrinks by only 250 commands per second.
         let samples = try await other.newBatch(kind, rate: Double(rate), count: max(rate, count / 250 * rate))
-        await stage.end(ScalingRun.service)
+        await testbed.end(ScalingRun.service)
         try await busy.publish(backlog)
-        for _ in 0..<replicas { try stage.system.start(ScalingRun.service) }
+        for _ in 0..<replicas { try testbed.system.start(ScalingRun.service) }
         try await eventually("the first outcome of the backlog") { backlog.counts.arrived > 0 }
         let sending = Task { try await other.publish(samples) }
         defer { sending.cancel() }
@@ -44,9 +44,9 @@ struct BacklogWait: Codable, Sendable {
     init(backlog journal: RequestBatch.Journal, samples: RequestBatch.Journal) {
         kind = journal.script.kind
         backlog = journal.script.count
-        let first = journal.arrived.filter { $0 > 0 }.min() ?? journal.last
-        backlogSeconds = Double(journal.last - first) / 1e9
-        let due = samples.arrived.indices.count { samples.schedule.due($0) <= journal.last }
+        let first = journal.arrived.filter { $0 > 0 }.min() ?? journal.lastArrival
+        backlogSeconds = Double(journal.lastArrival - first) / 1e9
+        let due = samples.arrived.indices.count { samples.schedule.due($0) <= journal.lastArrival }
         // A very small backlog may be gone before the first command is due.
         wait = Latency(nanoseconds: samples.waits(until: samples.arrived, of: 0..<max(due, 1)))
         isComplete = [journal, samples].allSatisfy { Measurement("caramelo", $0).isComplete }

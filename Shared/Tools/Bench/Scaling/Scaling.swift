@@ -14,7 +14,7 @@ struct Scaling: Codable, Sendable {
     var tables: [ResultTable] { [rateTable, waitTable] }
 
     /// The gains in one line.
-    var sentence: String {
+    var headline: String {
         let gains = pairs.map { "\($0.one.kind) \(Self.gain($0))" }.joined(separator: ", ")
         return "Throughput of \(replicas) replicas relative to one: \(gains)"
     }
@@ -37,10 +37,10 @@ struct Scaling: Codable, Sendable {
             "outcomes per second from a backlog of \(publishers) publishers, with \(coresPerReplica) cores per replica",
             headings: ["Kind", "1 replica", "CPU limit used", "\(replicas) replicas", "CPU limit used", "Gain"],
             rows: pairs.map { pair in
-                let figures = [pair.one, pair.several].flatMap {
+                let values = [pair.one, pair.several].flatMap {
                     [$0.outcomesPerSecond.decimals(0), "\(($0.utilization * 100).decimals(0)) %"]
                 }
-                return [pair.one.kind.rawValue] + figures + [Self.gain(pair)]
+                return [pair.one.kind.rawValue] + values + [Self.gain(pair)]
             })
     }
 

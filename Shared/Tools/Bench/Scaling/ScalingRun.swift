@@ -2,7 +2,7 @@ import CarameloHarness
 
 /// Measures what additional replicas of booking-intake gain, and how one publisher's backlog delays another publisher.
 struct ScalingRun: Sendable {
-    let plan: Bench
+    let options: Bench
     let groups: ControlGroups
     let log: ProgressLog
 
@@ -14,33 +14,34 @@ struct ScalingRun: Sendable {
 
     func run() async throws -> Results {
         log.line("Starting the services")
-        let stage = try await Stage(replicas: 1)
+        let testbed = try await Testbed(replicas: 1)
         return try await attempt {
-            try await run(on: stage)
+            try await run(on: testbed)
         } finally: {
-            await stage.system.stop()
+            await testbed.system.stop()
         }
     }
 
-    private func run(on stage: Stage) async throws -> Results {
-        try stage.start()
-        try await stage.system.ready()
+    private func run(on testbed: Testbed) async throws -> Results {
+        try testbed.start()
+        try await testbed.system.ready()
         var sessions: [Session] = []
         for _ in 0..<Self.publishers {
-            let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, log)
+            let session = try await Session("caramelo", amqpURL: testbed.system.amqpURL, log)
             try await session.catalog.createDestinations()
             sessions.append(session)
         }
-        var scaling = Scaling(coresPerReplica: plan.coresPerReplica, publishers: sessions.count)
-        scaling.rates = try await measureRates(stage, sessions)
-        for _ in 1..<plan.replicas { try stage.start(Self.service) }
-        try await stage.system.ready()
-        scaling.rates += try await measureRates(stage, sessions)
+        var scaling = Scaling(coresPerReplica: options.coresPerReplica, publishers: sessions.count)
+        scaling.rates = try await measureRates(testbed, sessions)
+        for _ in 1..<options.replicas { try testbed.start(Self.service) }
+        try await testbed.system.ready()
+        scaling.rates += try await measureRates(testbed, sessions)
         for kind in [LoadKind.own, .change] {
             scaling.waits.append(
                 try await BacklogWait.measure(
-                    kind, backlog: plan.backlog ?? BacklogWait.defaultBacklog, of: sessions[0], delaying: sessions[1],
-                    stage))
+                    kind, backlog: options.backlog ?? BacklogWait.defaultBacklog, of: sessions[0],
+                    delaying: sessions[1],
+                    testbed))
         }
         var results = Results(.init(replicas: nil, stored: 0, deployment: nil))
         results.scaling = scaling
@@ -50,11 +51,12 @@ struct ScalingRun: Sendable {
     }
 
     /// Measures each kind with the replicas that are running.
-    private func measureRates(_ stage: Stage, _ sessions: [Session]) async throws -> [LimitedRate] {
-        let replicas = stage.system.replicas(of: Self.service).map(\.id)
+    private func measureRates(_ testbed: Testbed, _ sessions: [Session]) async throws -> [LimitedRate] {
+        let replicas = testbed.system.replicas(of: Self.service).map(\.id)
         var rates: [LimitedRate] = []
-        for kind in plan.kinds?.list ?? Self.kinds {
-            log.line("Throughput with \(replicas.count) × \(plan.coresPerReplica) cores for \(Self.service): \(kind)")
+        for kind in options.kinds?.list ?? Self.kinds {
+            log.line(
+                "Throughput with \(replicas.count) × \(options.coresPerReplica) cores for \(Self.service): \(kind)")
             let rate = try await measure(kind, replicas, sessions)
             log.line("  \(rate.outcomesPerSecond.decimals(0)) per second")
             rates.append(rate)
@@ -64,29 +66,29 @@ struct ScalingRun: Sendable {
 
     /// The broker accepts commands much faster than the limited replicas execute them, so a backlog forms at once.
     private func measure(_ kind: LoadKind, _ replicas: [Int32], _ sessions: [Session]) async throws -> LimitedRate {
-        let count = (plan.count * replicas.count + sessions.count - 1) / sessions.count
+        let count = (options.count * replicas.count + sessions.count - 1) / sessions.count
         var batches: [RequestBatch] = []
         for session in sessions { batches.append(try await session.newBatch(kind, rate: nil, count: count)) }
         var sending: [Task<Void, any Error>] = []
         defer { for task in sending { task.cancel() } }
-        let period = try await groups.limiting(replicas, toCores: plan.coresPerReplica) {
+        let period = try await groups.limiting(replicas, toCores: options.coresPerReplica) {
             let before = ProcessTable().usage(of: replicas).seconds
-            let start = steadyNow
+            let start = monotonicNow
             sending = zip(sessions, batches).map { session, batch in Task { try await session.publish(batch) } }
             try await waitForMostOutcomes(of: batches)
-            let end = steadyNow
+            let end = monotonicNow
             let used = ProcessTable().usage(of: replicas).seconds - before
             return LimitedRate.Period(times: start...end, processorSeconds: used)
         }
         for index in sessions.indices { try await sessions[index].waitForOutcomes(of: batches[index], sending[index]) }
         return LimitedRate(
-            kind, replicas: replicas.count, coresPerReplica: plan.coresPerReplica, batches.map(\.journal), period)
+            kind, replicas: replicas.count, coresPerReplica: options.coresPerReplica, batches.map(\.journal), period)
     }
 
     /// Waits for 90 % of the outcomes, because some replicas run out of work before the end; or for `--seconds`.
     private func waitForMostOutcomes(of batches: [RequestBatch]) async throws {
         let total = batches.reduce(0) { $0 + $1.script.count }
-        let deadline = ContinuousClock.now + .seconds(plan.seconds)
+        let deadline = ContinuousClock.now + .seconds(options.seconds)
         while batches.reduce(0, { $0 + $1.counts.arrived }) * 10 < total * 9, .now < deadline {
             try await Task.sleep(for: .milliseconds(20))
         }

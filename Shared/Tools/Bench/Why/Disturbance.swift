@@ -12,41 +12,41 @@ enum Disturbance: String, CaseIterable, Codable, Sendable {
     case allStopped = "all services are stopped"
 
     /// Causes the failure, and repairs it at `end`.
-    func cause(on stage: Stage, until end: ContinuousClock.Instant) async throws {
+    func cause(on testbed: Testbed, until end: ContinuousClock.Instant) async throws {
         switch self {
         case .allWell: try await sleep(until: end)
         case .pricingSlow:
             while ContinuousClock.now < end {
-                Self.signal(SIGSTOP, "pricing", on: stage)
+                Self.signal(SIGSTOP, "pricing", on: testbed)
                 try? await Task.sleep(for: .milliseconds(900))
-                Self.signal(SIGCONT, "pricing", on: stage)
+                Self.signal(SIGCONT, "pricing", on: testbed)
                 try await Task.sleep(for: .milliseconds(100))
             }
-        case .pricingStopped: try await stop(["pricing"], on: stage, until: end)
-        case .notifierStopped: try await stop(["notifier"], on: stage, until: end)
-        case .allStopped: try await stop(TestSystem.services, on: stage, until: end)
+        case .pricingStopped: try await stop(["pricing"], on: testbed, until: end)
+        case .notifierStopped: try await stop(["notifier"], on: testbed, until: end)
+        case .allStopped: try await stop(TestSystem.services, on: testbed, until: end)
         case .databasePaused:
-            try await stage.act("pause", "postgres")
+            try await testbed.act("pause", "postgres")
             try? await sleep(until: end)
-            try await stage.act("resume", "postgres")
+            try await testbed.act("resume", "postgres")
         case .databaseStopped:
-            try await stage.act("stop", "postgres")
+            try await testbed.act("stop", "postgres")
             try? await sleep(until: end)
-            try await stage.act("start", "postgres")
+            try await testbed.act("start", "postgres")
         }
     }
 
-    private func stop(_ services: [String], on stage: Stage, until end: ContinuousClock.Instant) async throws {
-        for service in services { await stage.end(service) }
+    private func stop(_ services: [String], on testbed: Testbed, until end: ContinuousClock.Instant) async throws {
+        for service in services { await testbed.end(service) }
         try await sleep(until: end)
-        for service in services { try stage.system.start(service) }
+        for service in services { try testbed.system.start(service) }
     }
 
     private func sleep(until end: ContinuousClock.Instant) async throws {
         try await Task.sleep(until: end, clock: .continuous)
     }
 
-    private static func signal(_ number: Int32, _ service: String, on stage: Stage) {
-        for process in stage.system.replicas(of: service) { process.signal(number) }
+    private static func signal(_ number: Int32, _ service: String, on testbed: Testbed) {
+        for process in testbed.system.replicas(of: service) { process.signal(number) }
     }
 }

@@ -75,7 +75,7 @@ struct WhyResults: Codable, Sendable {
         let plot = LogPlot(
             title: "Waits while \(result.scene.rawValue)",
             description: "Confirmed within \(confirm.max.milliseconds), outcomes within \(outcome.max.milliseconds).",
-            marks: (0...4).map { (Double($0) / 4, "\((Double($0) * length / 4).decimals(0)) s") },
+            ticks: (0...4).map { (Double($0) / 4, "\((Double($0) * length / 4).decimals(0)) s") },
             lines: [
                 .init(name: "until the broker confirmed: a caller's wait", colour: "first", points: points(\.confirm)),
                 .init(name: "until the outcome arrived", colour: "second", points: points(\.outcome)),

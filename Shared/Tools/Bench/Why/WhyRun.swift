@@ -9,20 +9,20 @@ struct WhyRun: Sendable {
 
     func run() async throws -> WhyResults {
         log.line("Starting the services")
-        let stage = try await Stage(replicas: 1)
+        let testbed = try await Testbed(replicas: 1)
         return try await attempt {
-            try await run(on: stage)
+            try await run(on: testbed)
         } finally: {
             // A stopped or paused PostgreSQL would block the clean-up.
-            for action in ["start", "resume"] { try? await stage.act(action, "postgres") }
-            await stage.system.stop()
+            for action in ["start", "resume"] { try? await testbed.act(action, "postgres") }
+            await testbed.system.stop()
         }
     }
 
-    private func run(on stage: Stage) async throws -> WhyResults {
-        try stage.start()
-        try await stage.system.ready()
-        let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, log)
+    private func run(on testbed: Testbed) async throws -> WhyResults {
+        try testbed.start()
+        try await testbed.system.ready()
+        let session = try await Session("caramelo", amqpURL: testbed.system.amqpURL, log)
         try await session.catalog.createDestinations()
         log.line("Warming up")
         _ = try await session.measure(rate: nil, count: 500)
@@ -30,14 +30,14 @@ struct WhyRun: Sendable {
             setup: .init(replicas: 1, stored: 0, deployment: nil), rate: rate, seconds: seconds, scenes: [])
         for disturbance in Disturbance.allCases {
             log.line("\(rate) requests per second for \(seconds) s; in the middle half \(disturbance.rawValue)")
-            results.scenes.append(try await measure(disturbance, stage, session))
+            results.scenes.append(try await measure(disturbance, testbed, session))
         }
         await session.close()
         return results
     }
 
     private func measure(
-        _ disturbance: Disturbance, _ stage: Stage, _ session: Session
+        _ disturbance: Disturbance, _ testbed: Testbed, _ session: Session
     ) async throws -> DisturbanceResult {
         let batch = try await session.newBatch(rate: Double(rate), count: rate * seconds)
         let sending = Task { try await session.publish(batch) }
@@ -45,9 +45,9 @@ struct WhyRun: Sendable {
         let trouble: ClosedRange<UInt64>
         do {
             try await Task.sleep(until: start + .seconds(Double(seconds) / 4), clock: .continuous)
-            let from = steadyNow
-            try await disturbance.cause(on: stage, until: start + .seconds(Double(seconds) * 3 / 4))
-            trouble = from...steadyNow
+            let from = monotonicNow
+            try await disturbance.cause(on: testbed, until: start + .seconds(Double(seconds) * 3 / 4))
+            trouble = from...monotonicNow
         } catch {
             sending.cancel()
             throw error

@@ -32,9 +32,9 @@ struct DateChange {
             payments.append(
                 .init(requestID: request.requestID, email: request.email, flightID: new.id, amount: fare.price().total))
         }
-        let answer = try await shop.client.exchange(TripExchange(requests: replacements), timeout: Sale.timeout).get()
-        guard answer.bookings.allSatisfy({ $0.status == .confirmed }) else {
-            throw SaleFailure("the exchange was rejected: \(answer.bookings)")
+        let reply = try await shop.client.exchange(TripExchange(requests: replacements), timeout: Sale.timeout).get()
+        guard reply.bookings.allSatisfy({ $0.status == .confirmed }) else {
+            throw SaleFailure("the exchange was rejected: \(reply.bookings)")
         }
         try records.save(payments)
 

@@ -12,13 +12,13 @@ final class Rush: Sendable {
 
     private let shop: Shop
     private let flight: Timetable.Entry
-    private let victim: Int32?
+    private let processToKill: Int32?
     private let holds = Atomic(0)
 
-    init(shop: Shop, flight: Timetable.Entry, victim: Int32?) {
+    init(shop: Shop, flight: Timetable.Entry, processToKill: Int32?) {
         self.shop = shop
         self.flight = flight
-        self.victim = victim
+        self.processToKill = processToKill
     }
 
     func run(_ records: Records) async throws {
@@ -47,8 +47,10 @@ final class Rush: Sendable {
             id: "buyer\(buyer)", email: "buyer\(buyer)@example.com", phone: "+57 300 555 0\(100 + buyer)",
             passengers: [(name, 18 + buyer)], flights: [flight])
         guard let hold = try await shop.hold(order) else { return [] }
-        if let victim, holds.add(1, ordering: .relaxed).newValue == fatalHold {
-            guard kill(victim, SIGKILL) == 0 else { throw SaleFailure("process \(victim) could not be killed") }
+        if let processToKill, holds.add(1, ordering: .relaxed).newValue == fatalHold {
+            guard kill(processToKill, SIGKILL) == 0 else {
+                throw SaleFailure("process \(processToKill) could not be killed")
+            }
             Output.standard.line("After \(fatalHold) holds, booking-intake is killed with SIGKILL and started again.")
         }
         return try await shop.book(order, hold)

@@ -5,7 +5,10 @@ import CarameloContract
 
 /// The steps of `./dev demo` that the `bookings` command can't do. `.dev/demo.bash` runs them in order.
 struct Sale: AsyncParsableCommand {
-    enum Step: String, CaseIterable, ExpressibleByArgument { case timetable, trip, change, rush, verdict }
+    enum Step: String, CaseIterable, ExpressibleByArgument {
+        case timetable, trip, change, rush
+        case check = "verdict"
+    }
 
     static let configuration = CommandConfiguration(
         abstract: "Runs one step of ./dev demo, on a system without other bookings.")
@@ -38,8 +41,8 @@ struct Sale: AsyncParsableCommand {
         case .timetable: Output.standard.write(Array(timetable.csv.utf8))
         case .trip: try await FamilyTrip(shop: shop, timetable: timetable, records: records).run()
         case .change: try await DateChange(shop: shop, timetable: timetable, records: records).run()
-        case .rush: try await Rush(shop: shop, flight: timetable.outbound, victim: kill).run(records)
-        case .verdict: try await SaleVerdict(shop: shop, timetable: timetable, records: records).run()
+        case .rush: try await Rush(shop: shop, flight: timetable.outbound, processToKill: kill).run(records)
+        case .check: try await SaleCheck(shop: shop, timetable: timetable, records: records).run()
         }
         await shop.client.close()
     }

@@ -46,11 +46,11 @@ struct Shop {
                 payments.append(.init(requestID: id, email: order.email, flightID: flight.id, amount: amount))
             }
         }
-        let answer = try await client.request(
+        let reply = try await client.request(
             BookingGroup(groupID: order.id, requests: requests), timeout: Sale.timeout
         ).get()
-        guard answer.bookings.allSatisfy({ $0.status == .confirmed }) else {
-            throw SaleFailure("held seats were not booked: \(answer.bookings)")
+        guard reply.bookings.allSatisfy({ $0.status == .confirmed }) else {
+            throw SaleFailure("held seats were not booked: \(reply.bookings)")
         }
         return payments
     }

@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 
 /// Compares the bookings, flights, mails, ledger and statistics with the timetable and the shop's payments.
-struct SaleVerdict {
+struct SaleCheck {
     /// A statement of the verdict, with the evidence against it.
     private struct Claim {
         let text: String
@@ -27,7 +27,7 @@ struct SaleVerdict {
     /// The number of bookings that the family has exchanged.
     private var exchanged: Int { payments.count(where: \.isCredited) }
     /// What the shop keeps: its charges, less the credits of the exchange and the refunds of the stranded passengers.
-    private var takings: Int {
+    private var revenue: Int {
         payments.filter { !$0.isCredited }.reduce(0) { $0 + $1.amount } - stranded * timetable.outbound.total
     }
 
@@ -113,12 +113,12 @@ struct SaleVerdict {
         claim.expect("recipients", inboxes.keys.sorted(), customers.keys.sorted())
         for (address, paid) in customers.sorted(by: { $0.key < $1.key }) {
             let inbox = inboxes[address] ?? []
-            let news =
+            let notice =
                 paid.contains { !$0.isCredited && cancelled.contains($0.requestID) }
                 ? "cancelled" : timetable.replacement.id
-            let isTold = inbox.contains { !$0.isConfirmation && !$0.isExchange && $0.text.contains(news) }
+            let isNotified = inbox.contains { !$0.isConfirmation && !$0.isExchange && $0.text.contains(notice) }
             claim.expect("confirmations to \(address)", inbox.count(where: \.isConfirmation), 1)
-            claim.expect("a mail to \(address) says \"\(news)\"", isTold, true)
+            claim.expect("a mail to \(address) says \"\(notice)\"", isNotified, true)
         }
         return claim
     }
@@ -128,21 +128,21 @@ struct SaleVerdict {
         let cancelled = Set(bookings.filter { $0.status == .cancelled }.map(\.requestID))
         var claim = Claim(
             text:
-                "The ledger has a row for each payment and each refund, and their sum is \(Currency.cop.write(takings))."
+                "The ledger has a row for each payment and each refund, and their sum is \(Currency.cop.write(revenue))."
         )
         for payment in payments {
             let amounts = rows.filter { $0.requestID == payment.requestID }.map(\.totalPrice)
             let refunds = cancelled.contains(payment.requestID) ? [-payment.amount] : []
             claim.expect("rows of \(payment.requestID)", amounts, [payment.amount] + refunds)
         }
-        claim.expect("sum", rows.reduce(0) { $0 + $1.totalPrice }, takings)
+        claim.expect("sum", rows.reduce(0) { $0 + $1.totalPrice }, revenue)
         return claim
     }
 
     private func statistics() async throws -> Claim {
         let report = try await shop.ask(ReportQuery())
         var claim = Claim(text: "The statistics show the same sum.")
-        claim.expect("total_collected", report.totalCollected, takings)
+        claim.expect("total_collected", report.totalCollected, revenue)
         claim.expect("bookings_confirmed", report.bookingsConfirmed, payments.count - stranded - exchanged)
         claim.expect("bookings_cancelled", report.bookingsCancelled, stranded + exchanged)
         claim.expect("customers", report.customers ?? 0, Set(payments.map(\.email)).count)

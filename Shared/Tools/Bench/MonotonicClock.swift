@@ -2,7 +2,7 @@ import Dispatch
 import Foundation
 
 /// The current time of a clock that is never adjusted, in nanoseconds.
-var steadyNow: UInt64 { DispatchTime.now().uptimeNanoseconds }
+var monotonicNow: UInt64 { DispatchTime.now().uptimeNanoseconds }
 
 /// Runs blocking code on its own thread.
 func onThread<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value {
@@ -14,7 +14,7 @@ func onThread<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) a
 /// Waits until a socket is readable, or until a time of the steady clock. It uses pselect(2) because poll(2) only has
 /// milliseconds.
 func wait(for socket: Int32, until end: UInt64) {
-    let now = steadyNow
+    let now = monotonicNow
     guard end > now else { return }
     var limit = timespec(tv_sec: Int((end - now) / 1_000_000_000), tv_nsec: Int((end - now) % 1_000_000_000))
     var sockets = fd_set()

@@ -2,7 +2,7 @@ import CarameloHarness
 import Foundation
 
 /// The measured system: the services with their default settings, on the private servers.
-final class Stage: Sendable {
+final class Testbed: Sendable {
     let system: TestSystem
     private let replicas: Int
 

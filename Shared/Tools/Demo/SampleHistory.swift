@@ -4,20 +4,20 @@ import CarameloRandom
 
 /// A year of bookings of some earlier system, as its owners have them in a spreadsheet: with seasons, weekends and
 /// growth.
-struct History {
+struct SampleHistory {
     private static let names = ["Ana Gómez", "Luis Pérez", "María Rojas", "Juan Díaz", "Irma Gil", "Sofía Mora"]
 
     let destinations: [Destination]
     let today: Day
 
     /// The file: values separated by semicolons, amounts in pesos.
-    func table(seed: UInt64) -> String {
+    func csv(seed: UInt64) -> String {
         var random = SeededGenerator(seed: seed)
         var lines = ["Fecha;Pasajero;Edad;Correo;Destino;Mascota;Tarifa;Descuento;Impuesto;Impuesto mascota"]
-        for ago in (1...365).reversed() {
-            let day = today.advanced(by: -ago)
+        for daysAgo in (1...365).reversed() {
+            let day = today.advanced(by: -daysAgo)
             for (index, destination) in destinations.enumerated() {
-                let expected = Self.demand(of: index, on: day, ago: ago)
+                let expected = Self.demand(of: index, on: day, daysAgo: daysAgo)
                 let count = Int(expected) + (random.number(0...999) < Int(expected * 1_000) % 1_000 ? 1 : 0)
                 for _ in 0..<count { lines.append(row(day, destination, &random)) }
             }
@@ -26,13 +26,13 @@ struct History {
     }
 
     /// How many bookings a destination gets on a day: each has its season, and fewer friends than the one before.
-    private static func demand(of index: Int, on day: Day, ago: Int) -> Double {
+    private static func demand(of index: Int, on day: Day, daysAgo: Int) -> Double {
         // A triangle: 1 in the middle of the season, 0 half a year away.
         let peak = index.isMultiple(of: 2) ? 12 : 6
         let distance = abs(Double(day.month) + Double(day.day) / 31 - Double(peak))
         let season = 1 - min(distance, 12 - distance) / 6
         let weekend = day.weekday >= 4 ? 1.4 : 1
-        return 4 / Double(index + 1) * (0.4 + 1.6 * season) * weekend * (1 - Double(ago) / 1_000)
+        return 4 / Double(index + 1) * (0.4 + 1.6 * season) * weekend * (1 - Double(daysAgo) / 1_000)
     }
 
     private func row(_ day: Day, _ destination: Destination, _ random: inout SeededGenerator) -> String {
