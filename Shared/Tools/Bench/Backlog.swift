@@ -2,22 +2,22 @@ import CarameloCommandLine
 import CarameloHarness
 import CarameloLanguages
 
-/// How fast the services process a backlog that built up while none of them ran.
+/// Measures how fast the services process a backlog that built up while they were stopped.
 struct Backlog: Codable, Sendable {
     let requests: Int
-    /// Outcomes per second, for each tenth of them.
+    /// The outcomes per second in each tenth of the backlog, in order of arrival.
     let tenths: [Double]
     /// The time from the start of the services to the first outcome.
     let secondsToFirst: Double
     /// The time from the start of the services to the last outcome.
     let seconds: Double
     let outcomesPerSecond: Double
-    /// The pace of the last tenth divided by that of the first.
+    /// The throughput of the last tenth divided by the throughput of the first tenth.
     let evenness: Double
     let isComplete: Bool
     let parts: [Measurement.Part]
 
-    /// Ends the services, publishes the requests, starts the services, and waits for all outcomes.
+    /// Stops the services, publishes the requests, restarts the services, and waits for all outcomes.
     static func measure(_ requests: Int, _ testbed: Testbed, _ session: Session) async throws -> Backlog {
         session.log.line("Building up a backlog")
         await testbed.system.endServices()
@@ -38,7 +38,7 @@ struct Backlog: Codable, Sendable {
         return Backlog(batch.journal, startedAt: start, recorder.parts(requests: requests))
     }
 
-    /// - Parameter start: when the services were started, by the steady clock.
+    /// - Parameter start: when the services were started, on the monotonic clock.
     init(_ journal: RequestBatch.Journal, startedAt start: UInt64, _ parts: [Measurement.Part]) {
         let times = journal.arrived.filter { $0 > 0 }.sorted()
         requests = journal.arrived.count

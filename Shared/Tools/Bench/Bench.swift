@@ -118,11 +118,11 @@ struct Bench: LongRun {
     var replicas: Int { chosenReplicas ?? (scaling ? 4 : 1) }
     /// The kinds whose throughput and latency are measured.
     var latencyKinds: [LoadKind] { kinds?.list ?? [raw ? .plain : .day] }
-    /// The same, and those of which only the throughput is.
+    /// The kinds whose throughput is measured: ``latencyKinds``, and with `--all-kinds` all other kinds.
     var throughputKinds: [LoadKind] {
         latencyKinds + LoadKind.allCases.filter { allKinds && !latencyKinds.contains($0) }
     }
-    /// The outcomes of each of ``latencyKinds`` before anything is measured.
+    /// The size of the unmeasured warm-up for each of ``latencyKinds``, in the same unit as `--count`.
     var warmUp: Int { min(count, 1_000) }
 
     func validate() throws {
@@ -187,6 +187,7 @@ struct Bench: LongRun {
         guard results.isComplete else { throw ExitCode(1) }
     }
 
+    /// Describes the load that the run would send to a running installation, and exits with status 2.
     private func requireConfirmation(_ url: String) throws {
         func scripts(_ kinds: [LoadKind], _ option: Int, times: Int = 1) -> [Script] {
             kinds.map { Script($0, first: 0, count: $0.outcomes(forOption: option) * times) }

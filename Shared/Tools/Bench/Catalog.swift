@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloHarness
 import CarameloLocking
 
-/// The destinations and flights of a run. They are its own, so the system's figures about them are those of the run.
+/// Creates, queries and cancels the destinations and flights of a run. No other client uses them, so their statistics
+/// reflect only this run.
 final class Catalog: Sendable {
     private let client: BookingClient
     private let destinations: [String]
@@ -24,13 +25,13 @@ final class Catalog: Sendable {
     }
 
     func schedule(_ new: [FlightSchedule]) async throws {
-        // First, so that an interrupted run cancels them, too.
+        // Record the ids before sending, so that an interrupted run also cancels these flights.
         flights.withLock { $0 += new.map(\.flightID) }
         _ = try await concurrentMap(new) { try await self.ask($0) }
     }
 
     /// Cancels all flights, with their bookings.
-    /// - Returns: the number of those that may still be on sale.
+    /// - Returns: the number of flights that may still be on sale.
     func cancelFlights() async -> Int {
         let ids = flights.withLock { $0 }
         let stillOnSale = try? await concurrentMap(ids) { id in
@@ -42,7 +43,8 @@ final class Catalog: Sendable {
         return stillOnSale?.count { $0 } ?? ids.count
     }
 
-    /// What the system has counted. The report follows the outcomes, so this waits a minute at most for `expected`.
+    /// Returns the bookings, cancellations and seats that the system has counted. The statistics lag behind the
+    /// outcomes, so this method waits up to a minute for them to reach `expected`.
     func tally(expecting expected: Tally) async throws -> Tally {
         let seats = try await concurrentMap(flights.withLock { $0 }) { id in
             let flight = try await self.ask(FlightQuery(flightID: id))
@@ -69,7 +71,7 @@ final class Catalog: Sendable {
         }
     }
 
-    /// Works on 64 items at a time, and returns the results in any order.
+    /// Processes up to 64 items concurrently, and returns the results in any order.
     private func concurrentMap<Item: Sendable, Value: Sendable>(
         _ items: [Item], _ work: @escaping @Sendable (Item) async throws -> Value
     ) async throws -> [Value] {

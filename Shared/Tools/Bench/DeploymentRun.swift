@@ -4,9 +4,11 @@ import CarameloClient
 import CarameloHarness
 import Foundation
 
-/// A run against services that already run. It only sends load, and cancels all its flights and bookings at the end.
+/// A benchmark of an existing installation (`--against`). The run only sends load, and cancels all its flights and
+/// bookings at the end.
 ///
-/// Its queues are temporary: the user `operator` may declare no others, and so none stays even if the run is killed.
+/// The run uses only temporary queues, because the user `operator` may not declare durable queues. As a result, no
+/// queue remains even if the run is killed.
 struct DeploymentRun: Sendable {
     let options: Bench
     let amqpURL: String
@@ -17,7 +19,7 @@ struct DeploymentRun: Sendable {
         log.line("Booking under the name \(session.requests.prefix)")
         let result: Result<Results, any Error>
         do { result = .success(try await measure(session)) } catch { result = .failure(error) }
-        // In a task of its own, because this one may be cancelled.
+        // Clean up in a separate task, because the current task may be cancelled.
         let remaining = await Task { await cancelEverything(session) }.value
         await session.close()
         guard remaining.flights == 0, remaining.bookings == 0 else {
@@ -35,6 +37,7 @@ struct DeploymentRun: Sendable {
         return results
     }
 
+    /// Returns the numbers of flights and confirmed bookings that could not be cancelled.
     private func cancelEverything(_ session: Session) async -> (flights: Int, bookings: Int) {
         log.line("Cancelling the flights and bookings")
         let flights = await session.catalog.cancelFlights()

@@ -4,14 +4,14 @@ import CarameloContract
 import CarameloHarness
 import CarameloLanguages
 
-/// The latency of `query.flights` by route, week and party size, with a number of stored flights.
+/// Measures the latency of `query.flights` by route, week and party size, for a given number of stored flights.
 struct FlightSearch: Codable, Sendable {
     let flights: Int
     let latency: Latency
-    /// The searches that did not return exactly the matching flights.
+    /// The number of searches that did not return exactly the matching flights.
     let wrong: Int
 
-    /// Measures with one block of flights, and then with `flights`. The database contains no other flights.
+    /// Measures first with one block of flights, and then with `flights` flights, in an otherwise empty database.
     static func measure(among flights: Int, searches: Int, _ log: ProgressLog) async throws -> [FlightSearch] {
         let testbed = try await Testbed(replicas: 1)
         let client = try BookingClient(url: testbed.system.amqpURL, name: Bench.name)

@@ -7,7 +7,8 @@ struct LoadRun: Sendable {
     let options: Bench
     let log: ProgressLog
 
-    /// Measures the kinds in turn, so that other work on the machine affects them equally.
+    /// Alternates between the kinds of load, so that other work on the machine affects all kinds equally.
+    /// - Parameter raw: a session that measures the broker alone, for comparison.
     func run(_ session: Session, raw: Session?, into results: inout Results) async throws {
         func targets(_ kinds: [LoadKind]) -> [(Session, LoadKind)] {
             (raw.map { [($0, .plain)] } ?? []) + kinds.map { (session, $0) }

@@ -3,29 +3,30 @@ import CarameloContract
 import CarameloHarness
 import CarameloLocking
 
-/// What operators and the services do with a large database, each while bookings go on.
+/// Measures maintenance tasks and queries on a large database, and their effect on concurrent bookings.
 struct Maintenance {
     struct Result: Codable, Sendable {
         let name: String
         let seconds: Double
-        /// The longest time from a request to its outcome meanwhile.
+        /// The longest time from a request to its outcome while the task ran.
         let longestOutcomeMilliseconds: Double
-        /// The longest wait for a lock on a table or row, of those seen five times a second.
+        /// The longest wait for a table or row lock. Locks are sampled five times per second.
         let longestLockMilliseconds: Int
-        /// Every request of that time has its outcome.
+        /// Whether every request that was sent during the task has its outcome.
         let isComplete: Bool
     }
 
     let testbed: Testbed
     let session: Session
+    /// The number of stored bookings.
     let count: Int
 
-    /// Bookings a second.
+    /// The background load in bookings per second.
     static let rate = 20
     private static let day = 86_400.0
     private var system: TestSystem { testbed.system }
 
-    /// Begins with the schema of release 0.2 and without services.
+    /// Measures all tasks in order. The database must have the schema of release 0.2, and the services must be stopped.
     func run() async throws -> [Result] {
         let today = Day(of: .now)
         let past = today.advanced(by: -1_000)

@@ -1,6 +1,7 @@
 import Histogram
 
-/// The result of one batch. It counts in outcomes: a family is three requests, a change or cancellation one.
+/// The result of one batch. Counts are in outcomes: a family booking counts as three, and a single change or
+/// cancellation as one.
 struct Measurement: Codable, Sendable {
     /// The resources that one part of the system used.
     struct Part: Codable, Sendable {
@@ -8,7 +9,7 @@ struct Measurement: Codable, Sendable {
         let processes: Int
         /// Processor time per request.
         let processorMilliseconds: Double
-        /// The memory (RssAnon) of its largest process.
+        /// The memory (RssAnon) of the part's largest process.
         let megabytesBefore, megabytesPeak, megabytesAfter: Double
 
         enum CodingKeys: String, CodingKey {
@@ -17,8 +18,9 @@ struct Measurement: Codable, Sendable {
         }
     }
 
-    /// The searches before the checkouts.
+    /// The results of the searches that precede the checkouts.
     struct Searches: Codable, Sendable {
+        /// The numbers of searches, of replies, and of wrong replies.
         let asked, answers, wrong: Int
         /// Correct replies per second.
         let perSecond: Double
@@ -29,12 +31,12 @@ struct Measurement: Codable, Sendable {
     /// `caramelo`, or `raw` for the broker alone.
     let subject: String
     let kind: LoadKind
-    /// Requests per second; nil for as fast as the broker confirmed them.
+    /// Requests per second; nil if requests were sent as fast as the broker confirmed them.
     let rate: Double?
     let sent, confirmed, outcomes, duplicates, rejected: Int
-    /// The commands that asked for an answer, and those that got one.
+    /// The number of commands that expect a reply, and the number that received a reply.
     let asked, answers: Int
-    /// The time from when the first request was due until the last outcome or answer arrived.
+    /// The time from when the first request was due until the last outcome or reply arrived.
     let seconds: Double
     let outcomesPerSecond: Double
     /// The time from when a request was due until the broker confirmed it; nil without a rate.
@@ -69,13 +71,14 @@ struct Measurement: Codable, Sendable {
         outcome = Latency(nanoseconds: journal.waits(until: journal.arrived))
     }
 
-    /// Every command was confirmed, and has its right outcomes and its answer. Every search has its right reply.
+    /// Whether every command was confirmed and has its correct outcomes and reply, and every search has a correct
+    /// reply.
     var isComplete: Bool {
         confirmed == sent && outcomes == sent && answers == asked && rejected == 0
             && searches.map { $0.answers == $0.asked && $0.wrong == 0 } != false
     }
 
-    /// Its name in tables: `raw`, or the kind.
+    /// The label in result tables: `raw`, or the kind.
     var name: String { subject == "raw" ? subject : kind.rawValue }
 }
 
@@ -90,16 +93,16 @@ extension Measurement.Searches {
 }
 
 extension RequestBatch.Journal {
-    /// The nanoseconds from when requests were due until these times. Requests without a time are left out.
+    /// Returns the nanoseconds from each request's due time to its entry in `times`. Entries of 0 are skipped.
     func waits(until times: [UInt64], of indices: Range<Int>? = nil) -> [UInt64] {
         (indices ?? times.indices).compactMap { index in
-            // A family is due with its first member, and a checkout with its last search.
+            // A family is due when its first member is due, and a checkout when its last search is due.
             let first = script.step(at: index).indices.lowerBound
             return wait(ofMessage: (first + 1) * script.kind.scheduledMessages - 1, until: times[index])
         }
     }
 
-    /// The same for the replies to searches.
+    /// The nanoseconds from each answered search's due time to its reply.
     var searchWaits: [UInt64] { searchReplies.enumerated().compactMap { wait(ofMessage: $0, until: $1) } }
 
     private func wait(ofMessage number: Int, until time: UInt64) -> UInt64? {
@@ -110,8 +113,8 @@ extension RequestBatch.Journal {
 
 /// The distribution of waiting times: an HdrHistogram in microseconds up to an hour, exact to three digits.
 ///
-/// Times count from when a request was due, and a late request doesn't delay the next ones. So a stall is measured for
-/// every request that it affects, and there is no "coordinated omission" to correct.
+/// Each time is measured from when the request was due, and a late request does not delay the schedule. A stall
+/// therefore counts for every request that it affects, and there is no "coordinated omission" to correct.
 struct Latency: Codable, Sendable {
     /// A point of the percentile plot.
     struct Point: Codable, Sendable {

@@ -1,7 +1,7 @@
 import Dispatch
 import Foundation
 
-/// The current time of a clock that is never adjusted, in nanoseconds.
+/// The current time of the monotonic clock, in nanoseconds.
 var monotonicNow: UInt64 { DispatchTime.now().uptimeNanoseconds }
 
 /// Runs blocking code on its own thread.
@@ -11,8 +11,8 @@ func onThread<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) a
     }
 }
 
-/// Waits until a socket is readable, or until a time of the steady clock. It uses pselect(2) because poll(2) only has
-/// milliseconds.
+/// Waits until a socket is readable, or until the monotonic clock reaches `end`. Uses pselect(2), because poll(2) has a
+/// resolution of only milliseconds.
 func wait(for socket: Int32, until end: UInt64) {
     let now = monotonicNow
     guard end > now else { return }

@@ -23,7 +23,7 @@ struct PartsRecorder {
         }
     }
 
-    /// Updates the memory sizes.
+    /// Samples the CPU time and memory of each part, and updates the peak memory.
     mutating func sample() {
         let table = ProcessTable()
         latest = parts.map { table.usage(of: $0.processes) }
@@ -33,7 +33,7 @@ struct PartsRecorder {
         }
     }
 
-    /// The resources used since the start.
+    /// Returns the resources that each part has used since the recorder was created.
     mutating func parts(requests: Int) -> [Measurement.Part] {
         sample()
         return parts.indices.map { index in

@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloHarness
 import CarameloLanguages
 
-/// A run with its own services on the private servers.
+/// A benchmark that starts its own services on the private servers.
 struct PrivateRun: Sendable {
     let options: Bench
     let log: ProgressLog

@@ -4,12 +4,12 @@ import CarameloHarness
 import CarameloLocking
 import Synchronization
 
-/// Measures the broker's limit: messages take the way of a booking through quorum queues, with the same client library,
-/// but are not processed.
+/// Measures the broker's limit (`--raw`). Messages follow the path of a booking through quorum queues, with the same
+/// client library, but are only forwarded and not processed.
 final class RawHops: Sendable {
     private struct Hop: Sendable {
         let queue, source, key: String
-        /// Where it publishes its messages; nil for the last hop.
+        /// Where the hop forwards its messages; nil for a final hop.
         let target: (exchange: String, key: String)?
     }
 
@@ -53,12 +53,12 @@ final class RawHops: Sendable {
         return raw
     }
 
-    /// The reason why a hop has stopped; nil while all work.
+    /// The error that stopped a hop; nil while all hops are running.
     var failure: (any Error)? { failed.withLock { $0 } }
 
     func stop() { isStopped.store(true, ordering: .relaxed) }
 
-    /// Receives up to 256 messages, publishes them, and acknowledges them once they are confirmed.
+    /// Forwards messages in batches of up to 256, and acknowledges each batch after the broker has confirmed it.
     private func relay(_ hop: Hop, at address: AMQPAddress) throws {
         var input = try AMQPConnection(to: address, name: hop.queue)
         var output = try AMQPConnection(to: address, name: hop.queue)
@@ -74,7 +74,7 @@ final class RawHops: Sendable {
             }
             guard let last = batch.last else {
                 wait(for: input.socket, until: monotonicNow + 500_000_000)
-                // Answers heartbeats while the other subject is measured.
+                // Keep answering heartbeats while this hop is idle, such as during a measurement of the services.
                 while try output.next() != nil {}
                 continue
             }

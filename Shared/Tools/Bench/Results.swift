@@ -3,43 +3,45 @@ import Foundation
 
 /// The results of a run. Its property names are the keys of `bench.json` and `scaling.json`.
 struct Results: Codable, Sendable {
-    /// The machine, and the options that matter.
+    /// The machine, and the options that affect the results.
     struct Setup: Codable, Sendable {
         let at: String
         let processors: Int
         let processor: String
         let gigabytes: Int
-        /// Nil for services that run elsewhere, and if the number changes during the run.
+        /// The replicas of each service; nil with `--against`, or if the number changes during the run.
         let replicas: Int?
-        /// The number of bookings stored before; nil for services that run elsewhere.
+        /// The number of bookings stored before the run; nil with `--against`.
         let stored: Int?
-        /// The broker of services that run elsewhere, without credentials.
+        /// The broker URL given with `--against`, without credentials.
         let deployment: String?
     }
 
     let setup: Setup
-    /// The warm-up is not measured, but its outcomes and replies must be right, too.
+    /// The warm-up is not measured, but its outcomes and replies must also be correct.
     var isWarmUpComplete = true
-    /// The rounds with requests as fast as the broker confirmed them.
+    /// The rounds in which requests were sent as fast as the broker confirmed them.
     var throughput: [Measurement] = []
     /// The measurements at given rates.
     var rates: [Measurement] = []
     var backlog: Backlog?
     var mails: [Mailing] = []
     var searches: [FlightSearch] = []
+    /// The maintenance tasks that `--stored` measures.
     var chores: [Maintenance.Result] = []
     var startUps: [StartUp] = []
     var scaling: Scaling?
-    /// The bookings of this run by their outcomes, and by the system's report. Both include those cancelled later.
+    /// The run's bookings according to the received outcomes, and according to the system's statistics. Both numbers
+    /// include bookings that were cancelled later.
     var booked = 0, counted = 0
-    /// The same for its cancellations.
+    /// The run's cancellations according to the received outcomes, and according to the system's statistics.
     var cancelled = 0, countedCancelled = 0
-    /// The seats that it holds by the outcomes, and by the system's flights.
+    /// The run's taken seats according to the received outcomes, and according to the system's flights.
     var seats = 0, countedSeats = 0
 
     init(_ setup: Setup) { self.setup = setup }
 
-    /// Adds what the outcomes have told, and what the system has counted.
+    /// Adds the totals of each session: as expected from its outcomes, and as counted by the system.
     mutating func compare(with sessions: [Session]) async throws {
         sessions.first?.log.line("Comparing with the report and the flights")
         for session in sessions {
@@ -54,7 +56,7 @@ struct Results: Codable, Sendable {
         }
     }
 
-    /// Every command is confirmed, has its right outcomes, and has taken effect once.
+    /// Whether every command was confirmed, has its correct outcomes, and has taken effect exactly once.
     var isComplete: Bool {
         isWarmUpComplete && (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
             && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
@@ -68,16 +70,17 @@ struct Results: Codable, Sendable {
         return rounds.isEmpty ? nil : rounds[rounds.count / 2]
     }
 
-    /// One median throughput divided by another; nil unless both were measured.
+    /// The median throughput of `name` divided by the median throughput of `other`; nil unless both were measured.
     func share(of name: String, in other: String) -> Double? {
         guard let own = median(of: name), let base = median(of: other), base.outcomesPerSecond > 0 else { return nil }
         return own.outcomesPerSecond / base.outcomesPerSecond
     }
 
-    /// The share of the broker's limit. Only plain requests take the way of `raw`.
+    /// The throughput as a fraction of the broker's limit. Only plain requests follow the same path as `raw`, so the
+    /// result is nil for other kinds.
     func shareOfRaw(_ name: String) -> Double? { ["raw", "plain"].contains(name) ? share(of: name, in: "raw") : nil }
 
-    /// The first kind that was measured. The headline and the tables of resources are about it.
+    /// The first kind that was measured, which the headline and the resource tables describe.
     var mainKind: LoadKind? { (throughput + rates).first { $0.subject != "raw" }?.kind }
 }
 

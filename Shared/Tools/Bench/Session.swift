@@ -5,9 +5,9 @@ import CarameloHarness
 import CarameloLanguages
 import CarameloLocking
 
-/// A connection to one measured system: it sends commands and records their outcomes.
+/// A client of one measured system, which sends commands and records their outcomes.
 final class Session: Sendable {
-    /// The parts of the system with their main processes; empty if they run elsewhere.
+    /// Returns the parts of the system with their main processes; empty if the parts run elsewhere.
     typealias Parts = @Sendable () -> [(name: String, processes: [Int32])]
 
     let requests: NumberedRequests
@@ -22,10 +22,11 @@ final class Session: Sendable {
     private let parts: Parts
     private let batches = Locked<[RequestBatch]>([])
 
-    /// How long to wait without any outcome before the missing ones are given up.
+    /// How long to wait without progress before giving up on the missing outcomes.
     static let stallTimeout = Duration.seconds(60)
 
-    /// - Parameter hasDurableQueue: the shop's outcomes come through a quorum queue, which stays in the vhost.
+    /// - Parameter hasDurableQueue: whether the shop receives its outcomes through a quorum queue, which remains in the
+    ///   vhost after the session.
     init(
         _ subject: String, amqpURL: String, hasDurableQueue: Bool = false, _ log: ProgressLog,
         parts: @escaping Parts = { [] }
@@ -61,8 +62,8 @@ final class Session: Sendable {
         return measurement
     }
 
-    /// Makes the next batch, with the flights and earlier bookings that it needs, and records outcomes in it from now
-    /// on. A plain one needs no running service.
+    /// Creates the next batch with the flights and earlier bookings that it needs, and starts recording outcomes in
+    /// that batch. A batch of plain requests can be created while the services are stopped.
     func newBatch(_ kind: LoadKind = .plain, rate: Double?, count: Int) async throws -> RequestBatch {
         let earlier = Script(kind, first: 0, count: count).earlierBookings
         if earlier > 0 { _ = try await measure(kind.preparation, rate: nil, count: earlier) }
@@ -76,7 +77,8 @@ final class Session: Sendable {
         return batch
     }
 
-    /// Only one listens at a time, since each costs the broker a delivery of every outcome.
+    /// Replaces the listener if its source differs. Only one listener runs at a time, because each listener costs the
+    /// broker an additional delivery of every outcome.
     private func listen(to source: Listener.Source) async throws {
         guard listener.source != source else { return }
         await listener.stop()
@@ -96,10 +98,10 @@ final class Session: Sendable {
         }
     }
 
-    /// Waits until every outcome and answer has arrived, or until none has for a minute.
+    /// Waits until every outcome and reply has arrived, or until the batch has made no progress for ``stallTimeout``.
     /// - Parameters:
-    ///   - sending: the task that still publishes the batch.
-    ///   - everySecond: is called about once per second.
+    ///   - sending: the task that is still publishing the batch.
+    ///   - everySecond: a closure that is called about once per second.
     func waitForOutcomes(
         of batch: RequestBatch, _ sending: Task<Void, any Error>? = nil, everySecond: () -> Void = {}
     ) async throws {
@@ -125,7 +127,7 @@ final class Session: Sendable {
             }
         } catch {
             sending?.cancel()
-            // Whoever cleans up must know all that was sent.
+            // Wait for the publisher to stop, because the clean-up needs the ids of all sent requests.
             _ = await sending?.result
             throw error
         }
@@ -134,10 +136,10 @@ final class Session: Sendable {
         if case .failure(let error) = await sending?.result, !(error is CancellationError) { throw error }
     }
 
-    /// What the outcomes so far have told.
+    /// The totals according to the outcomes received so far.
     var tally: Tally { batches.withLock { $0 }.reduce(into: Tally()) { $0.add($1.journal) } }
 
-    /// The ids of the sent requests, or only of the confirmed ones.
+    /// Returns the ids of the booking requests that were sent, or only of those that the broker has confirmed.
     func ids(onlyConfirmed: Bool = false) -> Set<String> {
         var ids: Set<String> = []
         for journal in batches.withLock({ $0 }).map(\.journal) {

@@ -6,11 +6,11 @@ import CarameloRuntime
 /// The time from the start of a service's process until it receives its first message.
 struct StartUp: Codable, Sendable {
     let service: String
-    /// The median of the starts.
+    /// The median over all starts.
     let milliseconds: Double
 
-    /// The queue of each service, and the messages that wait there at least after `requests` were sent. Events come in
-    /// bundles.
+    /// The queue of each service, and the minimum number of messages that wait there after `requests` requests were
+    /// sent. The minimum is 1 for events, because a bundle can contain many events.
     private static let queues = [
         "booking-intake": (QueueName.requests, requests), "pricing": (QueueName.accepted, 1),
         "candy-accounting": (QueueName.candies, 1), "stats": (QueueName.figures, 1),
@@ -18,7 +18,7 @@ struct StartUp: Codable, Sendable {
     ]
     private static let requests = 100
 
-    /// Stops one service after the other, lets messages wait for it, and starts it.
+    /// For each service in order, stops the service, lets messages accumulate in its queue, and times its restart.
     static func measure(_ testbed: Testbed, _ session: Session, starts: Int) async throws -> [StartUp] {
         var results: [StartUp] = []
         for service in TestSystem.services where starts > 0 {
@@ -51,7 +51,7 @@ struct StartUp: Codable, Sendable {
             try connection.openChannel(1)
             let start = monotonicNow
             try testbed.system.start(service)
-            // The count has only ready messages, so it drops as soon as the service receives some.
+            // The count includes only ready messages, so it drops as soon as the service receives a message.
             let count = try connection.declareQueue(queue, isPassive: true, channel: 1).messages
             while try connection.declareQueue(queue, isPassive: true, channel: 1).messages >= count {
                 guard monotonicNow - start < 30_000_000_000 else { throw TestFailure("\(service) takes no message") }

@@ -2,15 +2,15 @@ import CarameloCommandLine
 import CarameloHarness
 import CarameloLanguages
 
-/// Fills the database as after five years of use.
+/// Fills the database with generated bookings that resemble five years of use.
 struct StoredBookings {
     let databaseURL: String
     let log: ProgressLog
 
     private static let batchSize = 500_000
 
-    /// Adds bookings, and a customer for every five. Of a hundred, five are cancelled, four are a group, ten have a
-    /// flight, and one has left the note of who asked for it. The services must have created the tables.
+    /// Adds `count` bookings, and one customer for every five bookings. Of every 100 bookings, five are cancelled, four
+    /// form a group, ten have a flight, and one has an expired reply address. The tables must already exist.
     func fill(_ count: Int) async throws {
         for start in stride(from: 0, to: count, by: Self.batchSize) {
             let end = min(count, start + Self.batchSize)
@@ -39,12 +39,12 @@ struct StoredBookings {
                 """)
             log.line("  \(NumberFormat.count(end)) of \(NumberFormat.count(count))")
         }
-        // PostgreSQL would otherwise do the last two during the measurement.
+        // Run VACUUM and CHECKPOINT here, or PostgreSQL would run them during the measurement.
         try await executeSQL(
             on: databaseURL, "ALTER TABLE bookings ALTER number RESTART \(count + 1)", "VACUUM ANALYZE", "CHECKPOINT")
     }
 
-    /// Takes the schema back to that of release 0.2, so that booking-intake has to migrate it.
+    /// Reverts the schema to release 0.2, so that booking-intake has to migrate it.
     func downgradeSchema() async throws {
         try await executeSQL(
             on: databaseURL,

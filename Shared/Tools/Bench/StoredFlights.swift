@@ -2,10 +2,10 @@ import CarameloChecking
 import CarameloContract
 import CarameloRandom
 
-/// A timetable in which a search has 14 matches, whatever its size.
+/// Generates a timetable in which every search matches 14 flights, regardless of the timetable's size.
 ///
-/// It consists of blocks. A block has two flights a day from one origin to ten destinations, for 50 days. Ten blocks
-/// with different origins cover the same days, and the next ten blocks cover the following days.
+/// The timetable consists of blocks. A block has two flights a day from one origin to each of ten destinations, for 50
+/// days. Ten blocks with different origins cover the same days, and the next ten blocks cover the following days.
 struct StoredFlights {
     static let blockSize = 1_000
 
@@ -32,7 +32,7 @@ struct StoredFlights {
             """, "VACUUM ANALYZE flights")
     }
 
-    /// A search for two seats on a random route and week, with the ids that it must return.
+    /// Returns a search for two seats on a random route and week, and the flight ids that it must find.
     func search(among count: Int, seed: Int) -> (query: FlightsQuery, matches: [String]) {
         var random = SeededGenerator(seed: UInt64(seed))
         let (period, origin) = random.number(0...count / Self.blockSize - 1).quotientAndRemainder(dividingBy: 10)

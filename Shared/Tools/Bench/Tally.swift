@@ -1,9 +1,9 @@
-/// What a run has changed in the system.
+/// The totals of a run's bookings, cancellations and seats.
 struct Tally: Equatable, Sendable {
-    /// Confirmed bookings, with those that were cancelled later.
+    /// Confirmed bookings, including those that were cancelled later.
     var bookings = 0
     var cancellations = 0
-    /// The seats that are taken now.
+    /// The seats that are currently taken.
     var seats = 0
 
     /// Adds the outcomes that have arrived.

@@ -8,7 +8,7 @@ final class Testbed: Sendable {
 
     /// Creates the vhost and the database, and starts no service.
     init(replicas: Int, settings: [String: String] = [:]) async throws {
-        // Without the short retry delays and the long logs of tests.
+        // Override the short retry delays and the debug logging that tests use.
         let environment = ["FAST_RETRY": "0", "LOG_LEVEL": "warning"].merging(settings) { $1 }
         system = try await TestSystem(hasBrokerUsers: false, environment: environment)
         self.replicas = replicas
@@ -24,7 +24,7 @@ final class Testbed: Sendable {
         for _ in 0..<replicas { try system.start(service, environment: environment) }
     }
 
-    /// Ends a service with SIGTERM.
+    /// Stops all replicas of a service with SIGTERM, and waits until they have exited.
     func end(_ service: String) async {
         let processes = system.replicas(of: service)
         for process in processes { process.signal(SIGTERM) }
@@ -40,7 +40,7 @@ final class Testbed: Sendable {
         return services + servers + [(name: "this benchmark", processes: [getpid()])]
     }
 
-    /// Acts on one server: `stop`, `start`, `pause` or `resume`.
+    /// Runs `stop`, `start`, `pause` or `resume` on one server.
     func act(_ action: String, _ server: String) async throws {
         let done = try await run(TestEnvironment.serversScript, [action, TestEnvironment.folder, server])
         guard done.status == 0 else { throw TestFailure("\(action) \(server): \(done.output)\(done.errors)") }

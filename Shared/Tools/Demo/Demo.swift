@@ -1,5 +1,6 @@
 import ArgumentParser
 
+/// The helper program of `./dev demo`, for the steps that the `bookings` command cannot perform.
 @main
 struct Demo: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -2,15 +2,15 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRandom
 
-/// A year of bookings of some earlier system, as its owners have them in a spreadsheet: with seasons, weekends and
-/// growth.
+/// Generates a year of bookings as a previous system might export them to a spreadsheet. Demand varies with the season
+/// and the day of the week, and grows over the year.
 struct SampleHistory {
     private static let names = ["Ana Gómez", "Luis Pérez", "María Rojas", "Juan Díaz", "Irma Gil", "Sofía Mora"]
 
     let destinations: [Destination]
     let today: Day
 
-    /// The file: values separated by semicolons, amounts in pesos.
+    /// Returns the file's contents, with semicolons as separators and amounts in pesos.
     func csv(seed: UInt64) -> String {
         var random = SeededGenerator(seed: seed)
         var lines = ["Fecha;Pasajero;Edad;Correo;Destino;Mascota;Tarifa;Descuento;Impuesto;Impuesto mascota"]
@@ -25,9 +25,10 @@ struct SampleHistory {
         return lines.joined(separator: "\r\n") + "\r\n"
     }
 
-    /// How many bookings a destination gets on a day: each has its season, and fewer friends than the one before.
+    /// Returns the expected number of bookings for a destination on a day. Each destination has a high season, and is
+    /// less popular than the preceding destination.
     private static func demand(of index: Int, on day: Day, daysAgo: Int) -> Double {
-        // A triangle: 1 in the middle of the season, 0 half a year away.
+        // The seasonal factor falls linearly from 1 at the peak to 0 half a year away.
         let peak = index.isMultiple(of: 2) ? 12 : 6
         let distance = abs(Double(day.month) + Double(day.day) / 31 - Double(peak))
         let season = 1 - min(distance, 12 - distance) / 6

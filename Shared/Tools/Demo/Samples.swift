@@ -3,12 +3,12 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// Sample data for the pages that `./dev demo --keep` leaves running.
+/// Produces sample data for the pages that `./dev demo --keep` leaves running.
 struct Samples: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Publishes invalid requests, and prints a year of bookings as CSV for bookings import --history.")
 
-    /// These become dead letters.
+    /// Message bodies that become dead letters.
     private static let malformed = [
         "Hello, I would like to fly to Cali.",
         #"["request_id", "web-17"]"#,

@@ -1,8 +1,8 @@
 import Foundation
 
-/// A private certificate authority, made with openssl.
+/// A certificate authority for tests, created with openssl.
 package struct Authority: Sendable {
-    /// Its own certificate, for clients that trust it.
+    /// The path of the authority's certificate, which clients must trust.
     package var certificate: String { folder + "/ca.pem" }
     private let folder: String
 
@@ -18,8 +18,8 @@ package struct Authority: Sendable {
     /// Signs a certificate for `localhost`, and writes it to NAME.pem, its key to NAME.key and the authority's
     /// certificate to ca.pem.
     /// - Parameters:
-    ///   - target: the folder of the files. Existing ones are replaced.
-    ///   - isExpired: the certificate expired yesterday.
+    ///   - target: the folder for the files. Existing files are replaced.
+    ///   - isExpired: whether to create a certificate that expired yesterday.
     package func certify(_ name: String, in target: String, isExpired: Bool = false) async throws {
         try FileManager.default.createDirectory(atPath: target, withIntermediateDirectories: true)
         let files = "\(target)/\(name)"
@@ -29,14 +29,15 @@ package struct Authority: Sendable {
             "req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", files + ".key", "-out",
             files + ".csr", "-subj",
             "/CN=localhost")
-        // OpenSSL before 3.4 has no option for the begin of a certificate, and later versions refuse one in the past.
+        // An expired certificate needs a fake clock: OpenSSL before 3.4 has no option for the start of the validity
+        // period, and later versions refuse a date in the past.
         try await openssl(
             "x509", "-req", "-in", files + ".csr", "-CA", certificate, "-CAkey", folder + "/ca.key", "-CAcreateserial",
             "-days", "2", "-extfile", names, "-out", files + ".pem", at: isExpired ? "-3d" : nil)
         try Data(contentsOf: URL(filePath: certificate)).write(to: URL(filePath: target + "/ca.pem"))
     }
 
-    /// - Parameter time: the time that openssl sees, as `faketime` reads it.
+    /// - Parameter time: the time that openssl sees, in the format of `faketime`.
     private func openssl(_ arguments: String..., at time: String? = nil) async throws {
         let openssl = "/usr/bin/openssl"
         let done =

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 import Foundation
 
-/// The users and the topology of helm/caramelo/files/definitions.json, in a test's vhost.
+/// Adapts the users and the topology of helm/caramelo/files/definitions.json to a test's vhost.
 struct BrokerUsers: Sendable {
     let all: [String]
     private let vhost: String
@@ -13,7 +13,7 @@ struct BrokerUsers: Sendable {
         all = try (Self.read()["users"] ?? []).map { "\($0["name"] ?? "")-\(vhost)" }
     }
 
-    /// The name of a user for this vhost, because users are shared by all vhosts.
+    /// Appends the vhost to a user name, because all vhosts share one set of users.
     func name(_ user: String) -> String { "\(user)-\(vhost)" }
 
     /// Replaces the login in a broker URL.
@@ -22,7 +22,7 @@ struct BrokerUsers: Sendable {
     }
 
     /// The definitions for the management API.
-    /// - Parameter isFast: uses the retry queues of `FAST_RETRY=1`.
+    /// - Parameter isFast: whether to use the retry queues of `FAST_RETRY=1`.
     func definitions(isFast: Bool) throws -> String {
         var result = try Self.read().mapValues { items in
             items.map { item in adapted(item, isFast ? Self.fastDelays : [:]) }
@@ -41,7 +41,7 @@ struct BrokerUsers: Sendable {
         return all
     }
 
-    /// The retry queues of `FAST_RETRY=1`, by the names of the normal ones.
+    /// The retry delays of `FAST_RETRY=1`, keyed by the names of the corresponding normal retry queues.
     private static let fastDelays = Dictionary(
         uniqueKeysWithValues: zip(RetrySchedule(fast: false).delays.map(\.name), RetrySchedule(fast: true).delays))
 

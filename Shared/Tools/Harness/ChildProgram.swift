@@ -1,27 +1,27 @@
 import CarameloLocking
 import Foundation
 
-/// A program that this process has started, in a process group of its own.
+/// A child process that runs in its own process group.
 ///
-/// Foundation's `Process` does not do on Linux. It believes that a process runs as long as anybody holds a socket that
-/// the process has inherited, such as a child that outlives it. And one of its threads waits for all processes in turn:
-/// while it waits for one, no other is seen to end. Whoever waits for that other one waits for ever.
+/// Foundation's `Process` is unsuitable on Linux for two reasons. It considers a process to be running while any other
+/// process, such as a surviving grandchild, holds a socket that the process inherited. It also waits for all processes
+/// sequentially on one thread, so waiting for one process can hide the exit of another indefinitely.
 package final class ChildProgram: Sendable {
     package let id: pid_t
     private let termination = DispatchGroup()
     private let status = Locked<Int32?>(nil)
 
-    /// Writing to a program that was killed must not end this process. The signal is handled rather than ignored,
-    /// because programs would inherit that it is ignored.
+    /// Keeps a write to a killed child from terminating this process. SIGPIPE is handled rather than ignored, because
+    /// child processes would inherit an ignored signal.
     private static let survivesBrokenPipes: Void = { Foundation.signal(SIGPIPE) { _ in } }()
     private static let devNull = open("/dev/null", O_RDWR | O_CLOEXEC)
 
     /// Starts a program.
     /// - Parameters:
-    ///   - command: its name, which is looked for in PATH, or its path; then its arguments.
-    ///   - environment: is added to this process's environment.
-    ///   - folder: its working folder, if that is another one than this process's.
-    ///   - input, output, errors: its standard files, which are closed here; without them it has `/dev/null`.
+    ///   - command: the program's path or its name in PATH, followed by its arguments.
+    ///   - environment: variables to add to this process's environment.
+    ///   - folder: the working directory; by default the working directory of this process.
+    ///   - input, output, errors: the standard streams; by default `/dev/null`. This initializer closes the handles.
     package init(
         _ command: [String], environment: [String: String] = [:], in folder: String? = nil, input: FileHandle? = nil,
         output: FileHandle? = nil, errors: FileHandle? = nil
@@ -59,17 +59,17 @@ package final class ChildProgram: Sendable {
 
     package var isRunning: Bool { status.withLock { $0 == nil } }
 
-    /// After SIGSTOP it waits until the program stands still. The kernel wakes one thread to stop the others, and on a
-    /// busy machine those work on meanwhile.
+    /// Sends a signal. After SIGSTOP, waits until all threads have stopped: the kernel wakes one thread to stop the
+    /// others, which can keep running for a while on a busy machine.
     package func signal(_ number: Int32) {
         guard isRunning else { return }
         kill(id, number)
-        // Another task may let it go on before it was seen stopped.
+        // The wait needs a deadline, because another task may resume the program before this loop sees it stopped.
         let deadline = ContinuousClock.now + .seconds(10)
         while number == SIGSTOP, !isStopped, .now < deadline { usleep(1_000) }
     }
 
-    /// Whether each of its threads is stopped or has ended.
+    /// Whether every thread of the program has stopped or exited.
     private var isStopped: Bool {
         let threads = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(id)/task")) ?? []
         return threads.allSatisfy { thread in
@@ -80,15 +80,15 @@ package final class ChildProgram: Sendable {
         }
     }
 
-    /// Waits until it ends.
-    /// - Returns: its exit status, or the negative number of the signal that ended it.
+    /// Waits until the program exits.
+    /// - Returns: the exit status, or the negated number of the signal that terminated the program.
     @discardableResult
     package func ended() async -> Int32 {
         await withCheckedContinuation { continuation in termination.notify(queue: .global()) { continuation.resume() } }
         return waitUntilEnd()
     }
 
-    /// The same, while this thread waits.
+    /// Like ``ended()``, but blocks the current thread.
     @discardableResult
     package func waitUntilEnd() -> Int32 {
         termination.wait()

@@ -2,19 +2,19 @@ import Foundation
 
 /// A cluster of three RabbitMQ nodes, which the test can kill and disconnect.
 package struct Cluster: Sendable {
-    /// The cluster, with the other servers' PostgreSQL and Redis.
+    /// The addresses of the cluster's nodes, together with the PostgreSQL and Redis given to the initializer.
     package let servers: Servers
     private let folder: String
     private static let script = URL(filePath: TestEnvironment.serversScript)
         .deletingLastPathComponent().appending(path: "cluster").path
 
-    /// This machine allows network namespaces.
+    /// Whether this process can create the network namespaces that the cluster needs.
     package static var isPossible: Bool {
         geteuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/ip")
     }
 
     /// Starts all nodes and waits until each answers.
-    /// - Parameter hasPowerCuts: whether `fail` is possible, which makes the nodes' disks slower.
+    /// - Parameter hasPowerCuts: whether to enable the action `fail`. Enabling it makes the nodes' disks slower.
     package init(beside others: Servers = TestEnvironment.shared, hasPowerCuts: Bool = true) async throws {
         folder = TestEnvironment.folder + "/cluster"
         do {
@@ -34,12 +34,12 @@ package struct Cluster: Sendable {
         self.servers = servers
     }
 
-    /// Acts on one node with a command that `cluster help` lists, such as `kill` or `start`.
+    /// Runs a command that `cluster help` lists, such as `kill` or `start`, on one node.
     package func act(_ action: String, _ node: Int, _ more: String...) async throws {
         try await Self.call([action, folder, "\(node)"] + more)
     }
 
-    /// Ends all nodes and removes their data.
+    /// Stops all nodes and removes their data.
     package func stop() async { try? await Self.call(["stop", folder]) }
 
     private static func call(_ arguments: [String], _ environment: [String: String] = [:]) async throws {

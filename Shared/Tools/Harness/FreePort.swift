@@ -1,14 +1,15 @@
 import CarameloLocking
 import Foundation
 
-/// Ports on loopback for what single tests start.
+/// Allocates loopback ports for the servers and services that individual tests start.
 package enum FreePort {
     private static let taken = Locked<Set<Int>>([])
 
-    /// Takes a port that nothing listens at. This process takes it only once, since its server may not listen yet.
+    /// Returns an unused port. A process never receives the same port twice, because the server that was given a port
+    /// may not be listening yet.
     package static func take() throws -> Int {
         for _ in 0..<1_000 {
-            // Below the ports of the shared servers, and of the kernel's for outgoing connections.
+            // This range lies below the ports of the shared servers and the kernel's ephemeral ports.
             let port = Int.random(in: 3_000..<20_000)
             if isFree(port), taken.withLock({ $0.insert(port).inserted }) { return port }
         }

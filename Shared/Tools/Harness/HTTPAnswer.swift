@@ -2,17 +2,17 @@ import CarameloConnections
 import CarameloHTTP
 import Foundation
 
-/// The answer to an HTTP request.
+/// The response to an HTTP request.
 package struct HTTPAnswer: Sendable {
     package let status: Int
-    /// By their names in lower case; only after ``ServiceProcess/ask(_:form:headers:)``.
+    /// The headers, keyed by lower-case name. Only ``ServiceProcess/ask(_:form:headers:)`` sets them.
     package var headers: [String: String] = [:]
     package let body: String
 }
 
 extension HTTPAnswer {
-    /// Asks without starting a program, because many tests ask again and again.
-    /// - Parameter user: also the password.
+    /// Sends a request without starting a child process, because many tests poll repeatedly.
+    /// - Parameter user: the user name, which is also used as the password.
     init(_ method: String, _ url: String, json: String? = nil, as user: String? = nil, within seconds: Int) async throws
     {
         self = try await withCheckedThrowingContinuation { continuation in

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import Foundation
 import UnixSignals
 
-/// A command that runs for minutes and judges the system, such as the chaos command.
+/// A command that runs for minutes and evaluates the system, such as the chaos command or the benchmark.
 package protocol LongRun: AsyncParsableCommand {
     /// The name in error messages.
     static var name: String { get }
@@ -27,7 +27,7 @@ extension LongRun {
         }
     }
 
-    /// Does the work of a run. SIGINT and SIGTERM cancel it, so that it can clean up.
+    /// Runs `work` to completion. SIGINT and SIGTERM cancel the work, so that it can clean up.
     /// - Throws: ``TestFailure`` if the run itself fails.
     package func finish<Value: Sendable>(
         _ log: ProgressLog, _ work: @escaping @Sendable () async throws -> Value
@@ -50,7 +50,7 @@ extension LongRun {
     }
 }
 
-/// Prints how far a run is.
+/// Prints the progress of a run.
 package struct ProgressLog: Sendable {
     private let start = ContinuousClock.now
     private let output: Output

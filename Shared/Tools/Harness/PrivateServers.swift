@@ -1,16 +1,17 @@
 import Foundation
 
-/// A RabbitMQ, PostgreSQL and Redis of one test's own, which it may stop, kill and configure.
+/// RabbitMQ, PostgreSQL and Redis servers that belong to a single test, which may stop, kill and configure them.
 package struct PrivateServers: Sendable {
     package let servers: Servers
-    /// The data folder. Processes with a working folder in `services` below it end together with the servers.
+    /// The data folder. Processes whose working directory is in its subfolder `services` are stopped with the servers.
     package let folder: String
     private let watchdog: Watchdog
 
     /// Starts the servers and waits until each answers.
     /// - Parameters:
     ///   - name: the name of their folder.
-    ///   - server: `rabbitmq`, `postgres` or `redis`. The other two are the shared ones then.
+    ///   - server: the only server to start: `rabbitmq`, `postgres` or `redis`. The shared servers supply the other
+    ///     two.
     ///   - authority: signs a certificate for `localhost`, with which RabbitMQ and PostgreSQL also accept TLS.
     ///   - hasPowerCuts: whether ``cutPower()`` is possible, which needs root.
     package init(_ name: String, only server: String? = nil, authority: Authority? = nil, hasPowerCuts: Bool = false)
@@ -31,7 +32,7 @@ package struct PrivateServers: Sendable {
             amqpsPort: values["AMQPS_PORT"] ?? "", adminTLSPort: values["ADMIN_TLS_PORT"] ?? "")
     }
 
-    /// The ports and addresses that the script has written.
+    /// Reads the ports and addresses that the servers script has written.
     private static func settings(in folder: String) throws -> [String: String] {
         let lines = try String(contentsOfFile: folder + "/env", encoding: .utf8).split(separator: "\n")
         var values: [String: String] = [:]
@@ -42,7 +43,7 @@ package struct PrivateServers: Sendable {
         return values
     }
 
-    /// Makes a program that reads ``TestEnvironment`` take these servers for the shared ones.
+    /// Environment variables that make a child process's ``TestEnvironment`` use these servers as its shared servers.
     package var environment: [String: String] {
         [
             "CARAMELO_TEST_FOLDER": folder, "CARAMELO_TEST_AMQP_PORT": servers.amqpPort,
@@ -51,14 +52,15 @@ package struct PrivateServers: Sendable {
         ]
     }
 
-    /// Acts on one server: `stop`, `kill`, `start`, `pause` or `resume`.
+    /// Runs `stop`, `kill`, `start`, `pause` or `resume` on one server.
     package func act(_ action: String, _ server: String) async throws {
         try await Self.script([action, folder, server])
     }
 
-    /// Gives PostgreSQL a synchronous standby, unless it has one, and waits until that has every commit.
-    /// ``act(_:_:)`` knows it as `standby`, and can `promote` it once the primary has ended.
-    /// - Returns: its port.
+    /// Starts a synchronous PostgreSQL standby if there is none, and waits until the standby has every commit. In
+    /// ``act(_:_:)`` the server's name is `standby`, and the action `promote` is available once the primary has
+    /// stopped.
+    /// - Returns: the standby's port.
     @discardableResult
     package func startStandby() async throws -> Int {
         try await act("start", "standby")
@@ -68,7 +70,7 @@ package struct PrivateServers: Sendable {
         return port
     }
 
-    /// Ends all servers as a loss of power does: what they had not synced to the disk is gone.
+    /// Simulates a power failure: all servers stop, and data that was not synced to disk is lost.
     package func cutPower() async throws { try await Self.script(["cut", folder]) }
 
     package func rabbitmqctl(_ arguments: [String]) async throws {
@@ -78,7 +80,7 @@ package struct PrivateServers: Sendable {
     /// Starts the servers that are stopped, and resumes those that are paused.
     package func start() async throws { try await Self.script(["start", folder]) }
 
-    /// Ends the servers and removes their data.
+    /// Stops the servers and removes their data.
     package func stop() async {
         try? await Self.script(["stop", folder, "--remove"])
         watchdog.dismiss()
@@ -89,18 +91,18 @@ package struct PrivateServers: Sendable {
         guard done.status == 0 else { throw TestFailure("\(arguments): \(done.output)\(done.errors)") }
     }
 
-    /// A process that ends the servers and their clients if this process is killed.
+    /// A process that stops the servers and their clients if this process is killed.
     private struct Watchdog: Sendable {
         private let pipe: Pipe
 
         init(_ folder: String) throws {
             pipe = Pipe()
-            // In a session of its own, so that it is not ended together with this process.
+            // The watchdog runs in its own session, so that it is not killed together with this process.
             _ = try ChildProgram(
                 ["setsid", TestEnvironment.serversScript, "guard", folder], input: pipe.fileHandleForReading)
         }
 
-        /// Ends the watchdog, because the servers are gone.
+        /// Tells the watchdog to exit. Call this after the servers have stopped.
         func dismiss() {
             try? pipe.fileHandleForWriting.write(contentsOf: Data("done\n".utf8))
             try? pipe.fileHandleForWriting.close()

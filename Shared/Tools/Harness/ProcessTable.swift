@@ -32,7 +32,8 @@ package struct ProcessTable: Sendable {
         }
     }
 
-    /// Sums up some processes and their children. This process counts alone, because the services are its children.
+    /// Sums the usage of the given processes and their descendants. The children of the current process are excluded,
+    /// because they are the services.
     package func usage(of roots: [Int32]) -> Usage {
         var usage = Usage()
         var pending = roots

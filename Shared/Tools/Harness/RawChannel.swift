@@ -7,7 +7,7 @@ import Foundation
 package struct RawChannel: ~Copyable {
     private var connection: AMQPConnection
 
-    /// - Parameter node: which of several in the URL; after the last comes the first again.
+    /// - Parameter node: the index of the node among those in the URL, modulo their number.
     package init(_ url: String, node: Int = 0) throws {
         let addresses = try BrokerAddresses.find(option: url)
         let address = addresses[node % addresses.count]
@@ -74,7 +74,7 @@ package struct RawChannel: ~Copyable {
         try connection.look(at: queue, channel: 1)
     }
 
-    /// Keeps the connection alive. Messages that arrive are neither acknowledged nor given to other consumers.
+    /// Keeps the connection alive. Messages that arrive stay unacknowledged, so no other consumer receives them.
     package mutating func hold() throws { while try connection.next() != nil {} }
 
     /// Waits for the next message, and doesn't acknowledge it.
@@ -86,7 +86,7 @@ package struct RawChannel: ~Copyable {
 
     package consuming func close() { connection.close() }
 
-    /// Receives messages until there are `count`, or until none has come for `seconds`.
+    /// Receives and acknowledges messages until there are `count`, or until none has arrived for `seconds`.
     package mutating func take(_ count: Int, within seconds: Double = hangSeconds) throws -> [AMQPDelivery] {
         var deliveries: [AMQPDelivery] = []
         var end = ContinuousClock.now + .seconds(seconds)

@@ -8,9 +8,8 @@ package struct TestFailure: Error, CustomStringConvertible {
 }
 
 /// Runs a program until it ends, and kills it after `seconds`.
-/// - Returns: its exit status, or the negative number of the signal that ended it; its standard output and standard
-///   error.
-/// - Throws: ``TestFailure`` with what it has printed, if it was killed.
+/// - Returns: the exit status (or the negated number of the terminating signal), standard output and standard error.
+/// - Throws: ``TestFailure`` with the program's output, if the timeout expired.
 @discardableResult
 package func run(
     _ program: String, _ arguments: [String], environment: [String: String] = [:],
@@ -25,7 +24,7 @@ package func run(
     let timeoutTask = Task {
         try await Task.sleep(for: .seconds(seconds))
         hasTimedOut.withLock { $0 = true }
-        // The processes that it has started too, because they may hold the pipes.
+        // Kill the whole process group, because the program's children may keep the pipes open.
         kill(-process.id, SIGKILL)
     }
     defer { timeoutTask.cancel() }
@@ -39,7 +38,7 @@ package func run(
     return (status, texts.0, texts.1)
 }
 
-/// Opens the end of a log file, which is made if it is missing.
+/// Opens a log file for appending, and creates the file if it is missing.
 package func openLog(_ path: String) throws -> FileHandle {
     if !FileManager.default.fileExists(atPath: path) {
         _ = FileManager.default.createFile(atPath: path, contents: nil)
@@ -51,7 +50,8 @@ package func openLog(_ path: String) throws -> FileHandle {
 
 private func read(_ pipe: Pipe) async -> String {
     await withCheckedContinuation { continuation in
-        // Not on the threads that run tasks: there are only as many as processors, until one a second is added.
+        // A blocking read needs its own thread. The task pool has one thread per processor, and adds only one more per
+        // second.
         Thread.detachNewThread {
             let data = (try? pipe.fileHandleForReading.readToEnd()) ?? Data()
             continuation.resume(returning: String(decoding: data, as: UTF8.self))
@@ -59,8 +59,8 @@ private func read(_ pipe: Pipe) async -> String {
     }
 }
 
-/// Waits until `condition` holds, and checks it every 50 ms at first; less often later, or if a check takes long: many
-/// start a program.
+/// Polls `condition` until it holds. The interval starts at 50 ms and grows over time. It is also longer after a slow
+/// check, because many checks start a child process.
 /// - Throws: ``TestFailure`` with `what` and the condition's last error, after `seconds`.
 package func eventually(
     _ what: String, within seconds: Double = hangSeconds, _ condition: () async throws -> Bool
@@ -80,13 +80,13 @@ package func eventually(
     throw TestFailure("not within \(seconds) s: \(what)\(lastError.map { " (\($0))" } ?? "")")
 }
 
-/// Runs `body` and then `cleanUp`, also if `body` throws or the task is cancelled.
+/// Runs `body` and then `cleanUp`, even if `body` throws or the task is cancelled.
 package func attempt<Value>(
     _ body: () async throws -> Value, finally cleanUp: @escaping @Sendable () async -> Void
 ) async throws -> Value {
     let result: Result<Value, any Error>
     do { result = .success(try await body()) } catch { result = .failure(error) }
-    // In a task of its own, because this one may be cancelled.
+    // Clean up in a separate task, because the current task may be cancelled.
     await Task { await cleanUp() }.value
     return try result.get()
 }

@@ -11,7 +11,7 @@ package struct SampleRequest: Sendable {
     package var destination = "San Andrés"
     package var hasPet = false
     package var hasPromotion = false
-    /// More members, as JSON that begins with a comma.
+    /// Additional JSON members for the body, starting with a comma.
     package var more = ""
 
     package init() {}
@@ -39,14 +39,14 @@ extension TestSystem {
         return try JSON.decode(BookingOutcome.self, from: body)
     }
 
-    /// Sends a command or query and waits for its answer.
+    /// Sends a command or query and waits for its reply.
     package func ask<Answer: Decodable>(
         _ key: String, _ body: String, as type: Answer.Type = CommandReply.self
     ) async throws -> Answer {
         try JSON.decode(type, from: try await client.ask(key, Array(body.utf8), timeout: .hang))
     }
 
-    /// Sends a cancellation and waits for its answer.
+    /// Sends a cancellation and waits for its reply.
     package func cancel(_ requestID: String) async throws -> CommandReply {
         try await ask("booking.cancel", #"{"request_id": "\#(requestID)"}"#)
     }

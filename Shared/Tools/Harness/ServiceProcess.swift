@@ -4,16 +4,16 @@ import Foundation
 package final class ServiceProcess: Sendable {
     package let name: String
     package let port: Int
-    /// Its log.
+    /// The path of the log file.
     private let file: String
     private let process: ChildProgram
 
     /// Starts the process.
     /// - Parameters:
-    ///   - binary: another executable than the service's own.
-    ///   - environment: is added to this process's environment.
-    ///   - folder: its working folder, with its log.
-    ///   - label: the name of its log file without `.log`. An existing file is continued.
+    ///   - binary: an executable to run instead of the service's own.
+    ///   - environment: variables to add to this process's environment.
+    ///   - folder: the working directory, which also holds the log file.
+    ///   - label: the name of the log file without `.log`. Output is appended to an existing file.
     package init(
         _ name: String, binary: String? = nil, environment: [String: String], in folder: String, label: String? = nil
     ) throws {
@@ -38,7 +38,7 @@ package final class ServiceProcess: Sendable {
     /// - Returns: see ``ended()``.
     @discardableResult
     package func end() async -> Int32 {
-        // A frozen process would not see its signal.
+        // A stopped process would not handle a pending signal.
         signal(SIGCONT)
         try? await eventually("end of \(name)") { !process.isRunning }
         signal(SIGKILL)
@@ -46,17 +46,17 @@ package final class ServiceProcess: Sendable {
     }
 
     /// Waits until the process ends.
-    /// - Returns: its exit status, or the negative number of the signal that ended it.
+    /// - Returns: the exit status, or the negated number of the signal that terminated the process.
     package func ended() async -> Int32 { await process.ended() }
 
     package var logged: String { (try? String(contentsOfFile: file, encoding: .utf8)) ?? "" }
 
-    /// The end of its log, for error messages.
+    /// The last lines of the log, for error messages.
     package var lastLines: String { logged.split(separator: "\n").suffix(3).joined(separator: " | ") }
 
     // MARK: The operations port
 
-    /// Sends a GET request to the operations port; `path` has no slash at its beginning.
+    /// Sends a GET request to the operations port. `path` has no leading slash.
     package func get(_ path: String) async throws -> HTTPAnswer {
         try await HTTPAnswer("GET", "http://127.0.0.1:\(port)/\(path)", within: Int(hangSeconds))
     }
@@ -91,7 +91,7 @@ package final class ServiceProcess: Sendable {
     }
 
     /// Sends the bytes of a request to the operations port, and reads until the service closes the connection.
-    /// - Returns: the answer; `nil` if the connection stays open.
+    /// - Returns: the response; `nil` if the connection stays open.
     package func exchange(_ request: String) async throws -> String? {
         let script = "exec 3<>/dev/tcp/127.0.0.1/\(port) && printf %s \"$1\" >&3 && timeout \(hangSeconds) cat <&3"
         let done = try await run("/bin/bash", ["-c", script, "exchange", request])

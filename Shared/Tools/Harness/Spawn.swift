@@ -1,21 +1,23 @@
 import CarameloCGlibc
 import Glibc
 
-/// Starts a ``ChildProgram``. swift-subprocess can't: tests start and await programs from synchronous code, too.
+/// Starts the process of a ``ChildProgram``. swift-subprocess is unsuitable, because tests also start and await
+/// programs from synchronous code.
 enum Spawn {
     /// Starts an executable in a new process group. It inherits only the given files, and no signal settings.
     /// - Parameters:
     ///   - path: the executable.
-    ///   - arguments: beginning with its name.
-    ///   - environment: as `NAME=value`.
-    ///   - files: open files of this process, by their numbers in the new one: 0 to 2.
+    ///   - arguments: the argument list, starting with the program's name.
+    ///   - environment: the variables, each as `NAME=value`.
+    ///   - files: maps the child's descriptors 0 to 2 to open descriptors of this process.
     /// - Returns: the process id; `nil` if it can't be started.
     static func start(_ path: String, _ arguments: [String], environment: [String], files: [Int32: Int32]) -> pid_t? {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
         for (number, file) in files { posix_spawn_file_actions_adddup2(&actions, file, number) }
-        // Not by close-on-exec flags, which would also apply to a process that another thread is starting.
+        // Close all other descriptors in the child. Changing close-on-exec flags instead would also affect a process
+        // that another thread is starting.
         posix_spawn_file_actions_addclosefrom_np(&actions, 3)
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)

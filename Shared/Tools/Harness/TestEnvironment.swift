@@ -39,9 +39,9 @@ package enum TestEnvironment {
     }()
     package static let hint = "needs RabbitMQ and the services: use ./dev test ci or ./dev test --filter NAME"
 
-    /// Tests take more cases (`./dev test release`).
+    /// Whether tests should run additional cases, as they do in `./dev test release`.
     package static let isThorough = value("ALL") == "1"
-    /// Services and command-line programs log in at the broker as users with the least permissions.
+    /// Whether services and command-line programs log in to the broker as least-privilege users.
     package static let hasBrokerUsers = value("BROKER_USERS") == "1"
 
     /// The folder of the built executables.
@@ -54,20 +54,21 @@ package enum TestEnvironment {
     package static let shared = Servers(
         amqpPort: port("AMQP"), adminPort: port("ADMIN"), postgresPort: port("POSTGRES"), redisPort: port("REDIS"))
 
-    /// Without the server the port is 0, to which no client can connect. An empty port would select the default port, and
-    /// so a developer's own server.
+    /// Returns a server's port, or 0 if the server is not running. No client can connect to port 0, whereas an empty
+    /// port would select the default port and could reach a developer's own server.
     private static func port(_ server: String) -> String {
         let port = value(server + "_PORT")
         return port.isEmpty ? "0" : port
     }
 
-    /// A number that no test has had, not in another process either. It names a database, and chooses one in Redis.
+    /// Returns a number that is unique across all test processes. It determines a test's database name and its Redis
+    /// database.
     package static func newNumber() -> Int {
         (1...).first { mkdir("\(folder)/system-\($0)", 0o755) == 0 || errno != EEXIST } ?? 0
     }
 
     /// Evaluates an Erlang expression in a broker, for states that no client can bring about.
-    /// - Parameter folder: that of its servers; by default of the shared ones.
+    /// - Parameter folder: the data folder of the broker; by default the folder of the shared servers.
     package static func evaluate(_ expression: String, in folder: String = folder) async throws {
         let done = try await run(serversScript, ["evaluate", folder, expression])
         if done.status != 0 { throw TestFailure("\(expression): \(done.errors)") }
@@ -97,7 +98,7 @@ package struct Servers: Sendable {
     package func databaseURL(_ name: String) -> String { "postgres://postgres@127.0.0.1:\(postgresPort)/\(name)" }
     package func redisURL(_ number: Int) -> String { "redis://127.0.0.1:\(redisPort)/\(number % 999 + 1)" }
 
-    /// Runs a statement that needs no database of its own, such as `CREATE DATABASE`.
+    /// Runs a statement in the database `postgres`, such as `CREATE DATABASE`.
     package func administer(_ sql: String) async throws {
         let database = PostgresConnection(url: databaseURL("postgres"), applicationName: "tests", connectSeconds: 60)
         _ = try await database.query(sql)

@@ -5,13 +5,13 @@ import CarameloLocking
 import CarameloPostgres
 import Foundation
 
-/// A system of one test's own: a vhost, a database, a Redis database, and the services that the test starts.
+/// An isolated system for one test: a vhost, a database, a Redis database, and the services that the test starts.
 package final class TestSystem: Sendable {
     package static let services = ["booking-intake", "pricing", "candy-accounting", "stats", "notifier", "dead-letter"]
 
-    /// Publishes and asks as an upstream system does.
+    /// A client that sends commands and queries as an upstream system does.
     package let client: BookingClient
-    /// The vhost's name, and the database's.
+    /// The name of both the vhost and the database.
     package let name: String
     package let amqpURL: String
     package let databaseURL: String
@@ -23,10 +23,10 @@ package final class TestSystem: Sendable {
     private let database: PostgresConnection
     private let running = Locked<[String: [ServiceProcess]]>([:])
 
-    /// Starts no service.
+    /// Prepares the system without starting any service.
     /// - Parameters:
-    ///   - hasBrokerUsers: all log in as users with the least permissions, and the topology is declared by an operator.
-    ///   - isCreated: the vhost and the database exist. Otherwise `create` makes them.
+    ///   - hasBrokerUsers: whether all programs log in as least-privilege users, with the topology declared in advance.
+    ///   - isCreated: whether to create the vhost and the database immediately. Otherwise, call ``create()`` later.
     package init(
         servers: Servers? = nil, hasBrokerUsers: Bool = TestEnvironment.hasBrokerUsers, isCreated: Bool = true,
         environment: [String: String] = [:]
@@ -58,7 +58,7 @@ package final class TestSystem: Sendable {
     /// The login of ``client``.
     package var login: String { users?.name("operator") ?? "guest" }
 
-    /// The broker's URL with the login of a user, if there are such users.
+    /// The broker's URL with the login of `user`, or the guest login if the system has no broker users.
     package func amqpURL(of user: String) -> String { users?.url(amqpURL, of: user) ?? amqpURL }
 
     /// Starts one more replica of a service, and doesn't wait until it is ready.
@@ -66,7 +66,7 @@ package final class TestSystem: Sendable {
     package func start(_ service: String, environment more: [String: String] = [:]) throws -> ServiceProcess {
         var environment = environment
         let isFake = !(Self.services + ["assistant"]).contains(service)
-        // A fake takes the notifier's place.
+        // A fake service logs in as notifier.
         if users != nil { environment["AMQP_URL"] = amqpURL(of: isFake ? "notifier" : service) }
         environment.merge(more) { $1 }
         // Release builds have neither fakes nor crash points.
@@ -79,7 +79,7 @@ package final class TestSystem: Sendable {
         return process
     }
 
-    /// The replicas of a service, in the order of their start.
+    /// The replicas of a service, in the order in which they were started.
     package func replicas(of service: String) -> [ServiceProcess] { running.withLock { $0[service, default: []] } }
 
     package func ready() async throws {
@@ -102,7 +102,7 @@ package final class TestSystem: Sendable {
         for _ in victims { try start(service, environment: environment) }
     }
 
-    /// Starts as many new replicas of a service as there are, then ends the old ones with SIGTERM.
+    /// Starts a replacement for each replica of a service, and then stops the old replicas with SIGTERM.
     package func replace(_ service: String) async throws {
         let old = replicas(of: service)
         running.withLock { $0[service] = [] }
@@ -111,15 +111,16 @@ package final class TestSystem: Sendable {
         for process in old { await process.end() }
     }
 
-    /// Ends all services with SIGTERM.
+    /// Stops all services with SIGTERM.
     package func endServices() async {
         let processes = running.withLock { $0.values.flatMap { $0 } }
         for process in processes { process.signal(SIGTERM) }
         for process in processes { await process.end() }
     }
 
-    /// Ends all services and removes vhost and database, in this order: services that declare queues while their vhost
-    /// is deleted can make the broker unable to declare any retry queue (`docs/operating/servers.md`).
+    /// Stops all services, and then removes the vhost and the database. The order matters: if services declare queues
+    /// while their vhost is being deleted, the broker can become unable to declare any retry queue
+    /// (`docs/operating/servers.md`).
     package func stop() async {
         await endServices()
         await client.close()
@@ -138,7 +139,8 @@ package final class TestSystem: Sendable {
         try await servers.administer("CREATE DATABASE \(name)")
     }
 
-    /// Declares the users and the topology as an operator does, if the services may not. Existing parts stay.
+    /// If the system has broker users, declares the users and the topology as an operator would, because the services
+    /// lack that permission. Existing objects are kept.
     package func declareTopology() async throws {
         guard let users else { return }
         try await broker("POST", "definitions", users.definitions(isFast: environment["FAST_RETRY"] == "1"))
@@ -154,7 +156,7 @@ package final class TestSystem: Sendable {
     }
 
     /// The dead letters as `dead-letter list --json` prints them.
-    /// - Parameter program: `dead-letter`, perhaps of another version.
+    /// - Parameter program: the path of a `dead-letter` executable, such as one from another release.
     package func deadLetters(by program: String? = nil) async throws -> [[String: Any]] {
         let listed = try await run(
             program ?? TestEnvironment.binaries + "/dead-letter", ["list", "--json", "--wait", "\(Int(hangSeconds))"],
@@ -177,7 +179,7 @@ package final class TestSystem: Sendable {
     }
 
     /// Calls the broker's management API.
-    /// - Returns: the decoded answer; `nil` if it is empty.
+    /// - Returns: the decoded response; `nil` if it is empty.
     @discardableResult
     package func broker(_ method: String, _ path: String, _ body: String? = nil) async throws -> Any? {
         let response = try await HTTPAnswer(

@@ -14,7 +14,7 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
 
     package mutating func number(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &self) }
 
-    /// Returns true with this probability in percent.
+    /// Returns true with the given probability in percent.
     package mutating func happens(_ percent: Int) -> Bool { number(1...100) <= percent }
 
     package mutating func one<Element>(of elements: [Element]) -> Element? { elements.randomElement(using: &self) }

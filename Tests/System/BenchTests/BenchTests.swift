@@ -42,7 +42,7 @@ struct BenchTests {
 
     @Test("measures its own services")
     func privateRun() async throws {
-        // Not on the shared servers: --stored restarts PostgreSQL and Redis.
+        // This test needs private servers, because --stored restarts PostgreSQL and Redis.
         try await PrivateServers.with("bench") { own in
             let (results, page, progress) = try await bench(
                 "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200", "--stored",
@@ -58,8 +58,8 @@ struct BenchTests {
             #expect(throughput.map { $0["kind"] as? String } == kinds)
             #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
             #expect(results["counted_cancelled"] as? Int == 315)
-            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family, change, trip,
-            // checkout and rush, and 6 of browse.
+            // 240 seats for day, 45 booked in preparation for day, 300 each for seat, answered, family, change, trip,
+            // checkout and rush, and 6 for browse.
             #expect(results["counted_seats"] as? Int == 2_391)
             #expect(measurements(results, "searches").map { $0["flights"] as? Int } == [1_000, 11_000])
             #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
@@ -101,7 +101,7 @@ struct BenchTests {
         let waits = measurements(scaling, "waits")
         #expect(waits.map { $0["kind"] as? String } == ["own", "change"])
         #expect(waits.allSatisfy { 1...5 ~= ($0["wait"] as? [String: Any])?["count"] as? Int ?? 0 })
-        // Every kind books 240 passengers, and each of the two waits 105.
+        // Each kind books 240 passengers, and each of the two backlog measurements books 105.
         #expect(results["counted"] as? Int == 4 * 240 + 2 * 105)
         #expect(results["counted_cancelled"] as? Int == 240)
         #expect(page.contains("Throughput of 2 replicas relative to one") && page.contains("Wait p50"))
@@ -143,7 +143,7 @@ struct BenchTests {
         }
     }
 
-    @Test("cleans up when it is interrupted, also bookings without a flight")
+    @Test("cleans up when it is interrupted, including bookings without a flight")
     func interruptedDeploymentRun() async throws {
         try await TestSystem.with { system in
             let bench = try ChildProgram([

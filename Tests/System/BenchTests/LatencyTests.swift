@@ -45,7 +45,7 @@ struct LatencyTests {
         #expect(latency.count == 0 && latency.p50 == 0 && latency.mean == 0)
     }
 
-    @Test("all of a family wait from when it was due")
+    @Test("all members of a family wait from the family's due time")
     func family() {
         var journal = RequestBatch(Script(.family, first: 0, count: 3), rate: 100).journal
         journal.arrived = Array(repeating: journal.schedule.start + 5_000_000, count: 3)

@@ -28,7 +28,7 @@ struct RequestBatchTests {
         #expect(!measurement.isComplete && measurement.sent == 2 && measurement.outcomes == 2)
     }
 
-    @Test("a shop's day is complete only with every answer")
+    @Test("a shop's day is complete only with every reply")
     func answers() {
         let batch = RequestBatch(Script(.day, first: 3, count: 20), rate: nil)
         batch.recordConfirm(19..<20, multiple: true)
@@ -56,12 +56,12 @@ struct RequestBatchTests {
         }
     }
 
-    @Test("a backlog shows the pace of each tenth")
+    @Test("a backlog shows the throughput of each tenth")
     func backlog() {
         let batch = RequestBatch(Script(.plain, first: 0, count: 100), rate: nil)
         var journal = batch.journal
         let start = journal.schedule.start
-        // The last 50 outcomes arrive at half the pace.
+        // The last 50 outcomes arrive at half the rate.
         for index in 0..<100 {
             let milliseconds = index < 50 ? 1_000 + index * 10 : 1_500 + (index - 50) * 20
             journal.arrived[99 - index] = start + UInt64(milliseconds) * 1_000_000

@@ -4,7 +4,7 @@ import Testing
 
 @testable import caramelo_bench
 
-@Suite("Benchmark: what it sends, and what it takes for right")
+@Suite("Benchmark: commands and their expected results")
 struct ScriptTests {
     private let requests = NumberedRequests(prefix: "bench1")
 
@@ -53,7 +53,7 @@ struct ScriptTests {
         #expect(family.count == 3 && Set(family.map(\.contents.passengerName)).count == 1)
     }
 
-    @Test("only the event that a command asks for is right, and events of other batches don't count")
+    @Test("only the expected event is correct, and events of other batches are ignored")
     func events() {
         // The change at index 7 is about booking 97, the cancellation at index 10 about booking 98.
         let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
@@ -75,7 +75,7 @@ struct ScriptTests {
         #expect(classification(RoutingKey.bookingCancelled, 96) == "ignored")
     }
 
-    @Test("a refusal or a rejection is a wrong answer")
+    @Test("a refusal or a rejection is a wrong reply")
     func answers() {
         let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
         func isCorrect(_ number: Int, _ body: String) -> Bool? {
@@ -89,7 +89,9 @@ struct ScriptTests {
         #expect(isCorrect(99, #"{"ok":true}"#) == nil)
     }
 
-    @Test("only a shop's commands name their publisher, and only answered ones a queue", arguments: LoadKind.allCases)
+    @Test(
+        "only a shop's commands name their publisher, and only some kinds ask for replies", arguments: LoadKind.allCases
+    )
     func properties(_ kind: LoadKind) {
         let script = Script(kind, first: 100, count: 20)
         for step in script.steps {

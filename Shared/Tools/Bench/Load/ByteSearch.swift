@@ -1,10 +1,10 @@
 import Glibc
 
 extension [UInt8] {
-    /// The index behind the first occurrence of some bytes from `start` on.
+    /// Returns the index that follows the first occurrence of `bytes` at or after `start`.
     ///
-    /// It runs for every outcome, on the CPUs that are measured. The standard library's `firstRange(of:)` is far
-    /// slower.
+    /// This search runs for every outcome, on the same CPUs as the measured services. The standard library's
+    /// `firstRange(of:)` is far slower.
     func index(following bytes: [UInt8], from start: Int = 0) -> Int? {
         withUnsafeBytes { all -> Int? in
             guard let base = all.baseAddress, let first = bytes.first else { return nil }

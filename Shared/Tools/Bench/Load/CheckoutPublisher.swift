@@ -2,25 +2,26 @@ import CarameloAMQP
 import CarameloContract
 
 /// Publishes checkouts: a hold, and then a request at the price in the hold's reply. If the kind has searches, the hold
-/// follows the replies to all searches of the checkout.
+/// is sent after all searches of the checkout have been answered.
 ///
-/// These replies arrive on the publishing connection, so the next command follows without a switch of threads.
+/// The replies arrive on the publishing connection, so the next command is sent without a thread switch.
 struct CheckoutPublisher {
-    /// The limit of unfinished checkouts. Each holds one seat, and this is the default of `HOLD_MAX_SEATS`.
+    /// The maximum number of unfinished checkouts. Each checkout holds one seat, so this limit equals the default of
+    /// `HOLD_MAX_SEATS`.
     private static let checkoutWindow = 2_000
-    /// The channel for replies and searches, which has no confirms.
+    /// The channel for replies and searches, which does not use publisher confirms.
     private static let replyChannel: UInt16 = 2
 
     private let publisher: Publisher
     private let batch: RequestBatch
     private let searches: SearchPublisher?
     private var replyQueue = ""
-    /// The number of scheduled messages that have been sent: searches, or else holds.
+    /// The number of scheduled messages sent so far. These are searches, or holds if the kind has no searches.
     private var started = 0
     private var awaitedHolds: Set<Int> = []
-    /// The checkout of each published message, in the order of the delivery tags; nil for a hold.
+    /// The checkout index of each published message, in the order of the delivery tags; nil for a hold.
     private var published: [Int?] = []
-    /// The number of messages up to the last confirm with `multiple`.
+    /// The delivery tag of the last confirm that had `multiple` set.
     private var confirmedThrough = 0
 
     init(_ publisher: Publisher, _ batch: RequestBatch) {
@@ -29,7 +30,7 @@ struct CheckoutPublisher {
         searches = SearchPublisher(publisher.messages, batch)
     }
 
-    /// Returns when each checkout has a request that the broker has confirmed, or a refused hold.
+    /// Returns when, for every checkout, the broker has confirmed the request or the hold was refused.
     mutating func publish(on connection: inout AMQPConnection) throws {
         try connection.openChannel(Self.replyChannel)
         replyQueue = try connection.declareQueue("", isDurable: false, channel: Self.replyChannel).name
@@ -63,14 +64,15 @@ struct CheckoutPublisher {
         }
     }
 
-    /// The number of scheduled messages that may have been sent.
+    /// The total number of scheduled messages that the windows currently allow to be sent.
     private func sendLimit(_ counts: RequestBatch.Counts) -> Int {
         let checkouts = min(batch.script.count, counts.replies + counts.refusedHolds + Self.checkoutWindow)
         guard searches != nil else { return checkouts }
         return min(checkouts * batch.script.kind.searches, counts.answeredSearches + SearchPublisher.window)
     }
 
-    /// Confirms requests singly, because several replicas can answer the holds in any order.
+    /// Records the confirm of each request individually. Requests are not published in checkout order, because several
+    /// replicas can reply to the holds in any order.
     private mutating func confirm(_ tag: Int, multiple: Bool) {
         let start = multiple ? min(confirmedThrough, tag) : tag - 1
         for case let index? in published[start..<tag] { batch.recordConfirm(index..<index + 1, multiple: false) }
@@ -84,7 +86,7 @@ struct CheckoutPublisher {
         awaitedHolds.insert(index)
     }
 
-    /// Sends the request of a checkout, if the reply belongs to its hold.
+    /// Sends the booking request of a checkout, if `reply` answers that checkout's hold.
     private mutating func book(after reply: AMQPMessage, on connection: inout AMQPConnection) throws {
         let messages = publisher.messages
         guard let index = messages.index(ofReply: reply), awaitedHolds.remove(index) != nil else { return }

@@ -3,13 +3,13 @@ import CarameloContract
 import CarameloLocking
 import Foundation
 
-/// Receives outcomes and answers on its own connection and thread.
+/// Receives outcomes and replies on its own connection and thread.
 final class Listener: Sendable {
-    /// Whose outcomes it receives.
+    /// The publishers whose outcomes the listener receives.
     enum Source: Equatable, Sendable {
-        /// Everybody's, in a temporary queue.
+        /// All publishers, through a temporary queue.
         case allPublishers
-        /// One publisher's, in a quorum queue that stays, or in a temporary one.
+        /// One publisher, through a durable quorum queue or a temporary queue.
         case publisher(String, isDurable: Bool)
     }
 
@@ -29,7 +29,7 @@ final class Listener: Sendable {
 
     private init(_ source: Source) { self.source = source }
 
-    /// Starts to listen, and returns when its queue is bound.
+    /// Starts a listener, and returns when its queue is bound.
     static func start(at address: AMQPAddress, to source: Source) async throws -> Listener {
         let listener = Listener(source)
         try await withCheckedThrowingContinuation { ready in
@@ -38,18 +38,19 @@ final class Listener: Sendable {
         return listener
     }
 
-    /// Records the outcomes and answers in this batch from now on.
+    /// Records all subsequent outcomes and replies in this batch.
     func track(_ batch: RequestBatch, _ messages: ScriptMessages) {
         state.withLock { $0.tracked = (batch, messages) }
     }
 
-    /// The temporary queue from which it takes answers.
+    /// The temporary queue in which replies arrive.
     var replyQueue: String { state.withLock { $0.replyQueue } }
 
-    /// The reason why it has stopped; nil while it is listening.
+    /// The error that stopped the listener; nil while it is running.
     var failure: (any Error)? { state.withLock { $0.failure } }
 
-    /// Returns when its connection is closed, so that it takes nothing from the next listener.
+    /// Stops the listener, and waits until its connection is closed, so that it cannot consume messages meant for the
+    /// next listener.
     func stop() async {
         state.withLock { $0.isStopped = true }
         while !state.withLock({ $0.hasEnded }), !Task.isCancelled { try? await Task.sleep(for: .milliseconds(10)) }
@@ -99,7 +100,7 @@ final class Listener: Sendable {
         state.withLock { $0.replyQueue = replies }
     }
 
-    /// Takes up to 256 messages that have arrived, acknowledges them together, and returns their number.
+    /// Handles up to 256 messages that have already arrived, acknowledges them together, and returns their number.
     private func receive(on connection: inout AMQPConnection) throws -> Int {
         var count = 0
         var lastOutcome: UInt64?

@@ -1,8 +1,8 @@
-/// What is sent. The raw values are those of `--kinds`, and stand in `bench.json`.
+/// A kind of load that the benchmark sends. The raw values are accepted by `--kinds` and appear in `bench.json`.
 enum LoadKind: String, CaseIterable, Codable, Sendable {
     case day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush, browse
 
-    /// The commands, which repeat.
+    /// The sequence of commands that a script repeats.
     var pattern: [Action] {
         switch self {
         case .day:
@@ -19,7 +19,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
         }
     }
 
-    /// The kind that makes the bookings that this kind changes or cancels.
+    /// The kind that creates the bookings that this kind changes or cancels.
     var preparation: LoadKind { self == .trip ? .family : .seat }
 
     /// Whether the commands have a `reply_to`.
@@ -31,17 +31,17 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     /// The number of searches before each checkout.
     var searches: Int { self == .browse ? 50 : 0 }
 
-    /// The number of messages that are sent on schedule for each outcome: its searches, or else its command.
+    /// The number of messages sent on schedule for each outcome: the searches, or one command if there are no searches.
     var scheduledMessages: Int { max(1, searches) }
 
-    /// The outcomes for a value of `--count` or `--rates`. These options count searches if the kind has searches, so
-    /// that all kinds cause a similar load.
+    /// Converts a value of `--count` or `--rates` to a number of outcomes. These options count searches if the kind has
+    /// searches, so that all kinds cause a similar load.
     func outcomes(forOption value: Int) -> Int { (value + scheduledMessages - 1) / scheduledMessages }
 
-    /// Whether the publisher has a name, and a queue of its own outcomes.
+    /// Whether the publisher has a name and a queue for its own outcomes.
     var isFromShop: Bool { self != .plain }
 
-    /// What the outcomes are, in words that follow their number.
+    /// A plural description of the outcomes, to be printed after a number.
     var outcomes: String {
         switch self {
         case .day: "outcomes of a shop's day"
@@ -75,7 +75,7 @@ enum Action: Sendable {
     /// Cancels an earlier booking.
     case cancellation
 
-    /// The number of outcomes that it causes.
+    /// The number of outcomes that the command causes.
     var outcomes: Int { self == .family || self == .tripChange ? 3 : 1 }
     var isBooking: Bool { self == .request || takesSeats }
     var takesSeats: Bool { self == .seat || self == .family }

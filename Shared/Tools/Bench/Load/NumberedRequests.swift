@@ -2,9 +2,10 @@ import CarameloChecking
 import CarameloHarness
 import CarameloRandom
 
-/// Makes the requests of a run by number. The same number gives the same request, apart from the run's prefix.
+/// Generates the requests of a run from their numbers. The same number always gives the same request, apart from the
+/// run's prefix.
 struct NumberedRequests: Sendable {
-    /// The prefix of this run's ids and addresses, which no other run has.
+    /// The prefix of this run's ids and addresses, which is unique to the run.
     let prefix: String
 
     /// The run's own destinations, so that the report shows its bookings separately.
@@ -12,8 +13,8 @@ struct NumberedRequests: Sendable {
 
     func id(_ number: Int) -> String { "\(prefix)-\(number)" }
 
-    /// Makes a valid request of one of 2,000 customers. About every seventh is for a child, and every seventh has a
-    /// pet.
+    /// Generates a valid request from one of 2,000 customers. About one request in seven is for a child, and about one
+    /// in seven has a pet.
     func request(_ number: Int) -> SampleRequest {
         var random = SeededGenerator(seed: UInt64(number))
         var request = SampleRequest()
@@ -27,13 +28,13 @@ struct NumberedRequests: Sendable {
         return request
     }
 
-    /// Finds the number of this run's request in a request or outcome; nil if it belongs to another run.
+    /// Extracts the request number from the body of a request or outcome; nil if the body belongs to another run.
     func number(in body: [UInt8]) -> Int? {
         var next = 0
         while let start = body.index(following: quotedPrefix, from: next) {
             next = start
             let digits = body[start...].prefix { (0x30...0x39).contains($0) }
-            // Event ids also begin with the request's id.
+            // Require the closing quote, because event ids also begin with the request id.
             guard !digits.isEmpty, digits.count < 18, body[digits.endIndex...].first == UInt8(ascii: "\"") else {
                 continue
             }

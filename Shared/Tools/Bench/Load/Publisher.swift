@@ -8,16 +8,17 @@ struct Publisher: Sendable {
     let messages: ScriptMessages
     let replyQueue: String
 
-    /// The limit of unconfirmed requests when they are sent as fast as the broker confirms them.
+    /// The maximum number of unconfirmed requests when they are sent as fast as the broker confirms them.
     static let window = 1_000
-    /// The limit when they are sent at a rate. Beyond it the broker can't keep up, and the rest waits.
+    /// The maximum number of unconfirmed requests when they are sent at a fixed rate. At this limit the broker is not
+    /// keeping up, and further requests wait.
     private static let scheduledWindow = 20_000
-    /// The limit of commands that wait for their answer. A service drops answers if too many pile up in it.
+    /// The maximum number of commands that await a reply. A service drops replies if too many accumulate.
     private static let replyWindow = 5_000
     /// The number of requests sent before confirms are read again.
     static let burst = 64
 
-    /// Publishes a batch when its commands are due, and returns when the broker has confirmed all of them.
+    /// Publishes each command when it is due, and returns when the broker has confirmed the whole batch.
     /// - Throws: `CancellationError` if the batch is stopped.
     func publish(_ batch: RequestBatch) throws {
         var connection = try AMQPConnection(to: address, name: "caramelo-bench")

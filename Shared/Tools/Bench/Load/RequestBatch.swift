@@ -5,11 +5,11 @@ import Synchronization
 struct Schedule: Sendable {
     /// When the first request is due.
     var start: UInt64
-    /// Requests per second; nil for as fast as the broker confirms them.
+    /// Requests per second; nil to send as fast as the broker confirms.
     let rate: Double?
 
-    /// When the request at an index is due. That doesn't depend on the requests before it, so a stall delays every
-    /// later request by its whole length.
+    /// Returns when the request at an index is due. The due time does not depend on earlier requests, so a stall counts
+    /// toward the latency of every request that falls due during the stall.
     func due(_ index: Int) -> UInt64 {
         guard let rate else { return start }
         return start + UInt64(Double(index) / rate * 1e9)
@@ -21,8 +21,8 @@ struct Schedule: Sendable {
     }
 }
 
-/// The commands of one measurement, with the times of their confirms and outcomes by the indices of its ``Script``. The
-/// publisher and the listener record them from their threads.
+/// Records when the confirms, outcomes and replies of one measurement arrive, indexed as in its ``Script``. The
+/// publisher and the listener update the batch from their own threads.
 final class RequestBatch: Sendable {
     struct Counts: Equatable, Sendable {
         var confirmed = 0
@@ -33,33 +33,35 @@ final class RequestBatch: Sendable {
         var answeredSearches = 0
     }
 
-    /// The recorded times by the steady clock; 0 if something hasn't happened.
+    /// The recorded data. Times are on the monotonic clock, and 0 means that the event has not happened.
     struct Journal: Sendable {
         let script: Script
         var schedule: Schedule
         var sent = 0
+        /// The time of the broker's confirm for each index.
         var confirmed: [UInt64]
+        /// The time of the outcome for each index.
         var arrived: [UInt64]
         var hasReply: [Bool]
         /// The times of the replies to searches, by the number of the search.
         var searchReplies: [UInt64]
-        /// The number of commands that ask for an answer.
+        /// The number of commands that expect a reply.
         let expectedReplies: Int
         var counts = Counts()
         /// The first index without a confirm.
         var firstUnconfirmed = 0
-        /// Repeated outcomes.
+        /// The number of duplicate outcomes.
         var duplicates = 0
-        /// Outcomes and answers other than those that were asked for.
+        /// The number of wrong outcomes, wrong replies and refused holds.
         var rejected = 0
-        /// The outcomes that were asked for, without duplicates.
+        /// The number of correct outcomes, excluding duplicates.
         var correctOutcomes = 0
         /// The reply to the first refused hold.
         var firstRefusal: String?
-        /// Replies that did not list exactly the matching flights, and the first of these replies.
+        /// The number of search replies that did not list exactly the matching flights.
         var wrongSearches = 0
         var firstWrongSearch: String?
-        /// When the last outcome or answer arrived.
+        /// When the last outcome or reply arrived.
         var lastArrival: UInt64 = 0
     }
 
@@ -82,7 +84,7 @@ final class RequestBatch: Sendable {
     var journal: Journal { state.withLock { $0 } }
     var counts: Counts { state.withLock { $0.counts } }
 
-    /// Every outcome and every answer has arrived.
+    /// Whether every expected outcome and reply has arrived.
     var isFinished: Bool {
         state.withLock { journal in
             let refused = journal.counts.refusedHolds
@@ -102,7 +104,7 @@ final class RequestBatch: Sendable {
     /// Records that the commands before this index have been sent.
     func recordSent(_ count: Int) { state.withLock { $0.sent = count } }
 
-    /// Records the confirm of a command; `multiple` includes all before it.
+    /// Records the confirm of a command. With `multiple`, the confirm also covers all earlier commands.
     func recordConfirm(_ indices: Range<Int>, multiple: Bool) {
         let now = monotonicNow
         state.withLock { journal in
@@ -117,7 +119,6 @@ final class RequestBatch: Sendable {
         }
     }
 
-    /// Records an outcome.
     func recordOutcome(_ index: Int, isCorrect: Bool) {
         let now = monotonicNow
         state.withLock { journal in
@@ -133,7 +134,7 @@ final class RequestBatch: Sendable {
         }
     }
 
-    /// Records the answer to a command. Answers may come twice.
+    /// Records the reply to a command. A duplicate reply is counted only once.
     func recordReply(_ index: Int, isCorrect: Bool) {
         let now = monotonicNow
         state.withLock { journal in
@@ -145,7 +146,7 @@ final class RequestBatch: Sendable {
         }
     }
 
-    /// Records that a checkout will have no outcome.
+    /// Records a refused hold, whose checkout will have no outcome.
     func recordRefusedHold(_ reply: String) {
         state.withLock { journal in
             journal.rejected += 1
@@ -169,7 +170,6 @@ final class RequestBatch: Sendable {
         }
     }
 
-    /// Records that the reply to a search is wrong.
     func recordWrongSearch(_ reply: String) {
         state.withLock { journal in
             journal.wrongSearches += 1

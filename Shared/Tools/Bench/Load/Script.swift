@@ -1,35 +1,36 @@
-/// The commands of one batch: a kind's pattern, repeated until it has caused `count` outcomes.
+/// Defines the commands of one batch by repeating a kind's pattern until it causes `count` outcomes.
 ///
-/// Each outcome has an index from 0. A new booking has the number `first` + index. Changes and cancellations are about
-/// the ``earlierBookings`` numbers before `first`, each of them once.
+/// Outcomes are indexed from 0, and a new booking has the number `first` + index. Amendments (changes and
+/// cancellations) apply to the ``earlierBookings`` bookings that precede `first`, and amend each booking once.
 struct Script: Sendable {
+    /// One command of the script.
     struct Step: Equatable, Sendable {
         let action: Action
-        /// The indices of its outcomes.
+        /// The indices of the command's outcomes.
         let indices: Range<Int>
-        /// The number of its first booking.
+        /// The number of the command's first booking.
         let booking: Int
-        /// Which of the script's flights it takes seats on, if it does.
+        /// The index of the flight on which the command takes seats; nil if it takes no seats.
         let flight: Int?
     }
 
-    /// An outcome's command within the pattern.
+    /// Describes one outcome of the pattern by the command that causes it.
     private struct Slot {
         let action: Action
-        /// The command's position among the commands, and that of its first outcome among the outcomes.
+        /// The index of the command in the pattern, and the index of its first slot.
         let position, start: Int
     }
 
     let kind: LoadKind
     let first: Int
     let count: Int
-    /// The number of flights that it needs.
+    /// The number of flights that the script needs.
     let flights: Int
     let seatsPerFlight: Int
-    /// The number of confirmed bookings that it needs, to change or cancel them.
+    /// The number of confirmed bookings that must already exist, because the script changes or cancels them.
     let earlierBookings: Int
     private let slots: [Slot]
-    /// Where in `slots` the changes and cancellations are.
+    /// The indices in `slots` of the changes and cancellations.
     private let amendments: [Int]
 
     init(_ kind: LoadKind, first: Int, count: Int) {
@@ -70,7 +71,7 @@ struct Script: Sendable {
         let end = start + slot.action.outcomes
         if let rank = amendments.firstIndex(of: slot.start) {
             let booking = first - earlierBookings + pattern * amendments.count + rank
-            // Passengers who travel alone are also changed alone.
+            // The members of an incomplete last family were booked individually, so they are also changed individually.
             if end > count {
                 return Step(action: .change, indices: index..<index + 1, booking: booking + index - start, flight: nil)
             }
@@ -78,7 +79,7 @@ struct Script: Sendable {
         }
         // All flights are on sale at once, and fill evenly.
         let flight = slot.action.takesSeats ? (pattern + slot.position) % flights : nil
-        // Those of a last family that doesn't fit travel alone.
+        // If the last family does not fit into `count`, its members are booked individually.
         if end > count {
             return Step(action: .seat, indices: index..<index + 1, booking: first + index, flight: flight)
         }
@@ -90,10 +91,10 @@ struct Script: Sendable {
         sequence(first: step(at: 0)) { $0.indices.upperBound < count ? step(at: $0.indices.upperBound) : nil }
     }
 
-    /// The index of a new booking's outcome; nil if the booking is not of this script.
+    /// The index of a new booking's outcome; nil if the booking does not belong to this script.
     func index(ofBooking number: Int) -> Int? { 0..<count ~= number - first ? number - first : nil }
 
-    /// The index of the change or cancellation of an earlier booking; nil if this script has none.
+    /// The index of the outcome that changes or cancels an earlier booking; nil if this script does not amend it.
     func index(ofAmendment number: Int) -> Int? {
         let rank = number - (first - earlierBookings)
         guard 0..<earlierBookings ~= rank else { return nil }

@@ -2,12 +2,12 @@ import CarameloAMQP
 import CarameloContract
 import CarameloHarness
 
-/// Writes the commands of a script as messages, and judges what comes back.
+/// Encodes the commands of a script as messages, and checks the resulting events and replies.
 struct ScriptMessages: Sendable {
     let script: Script
     let requests: NumberedRequests
 
-    /// The script's flights. No other script of the run has them.
+    /// The script's flights, which no other script of the run uses.
     var flights: [FlightSchedule] { timetable?.flights ?? flightsIn40Days }
 
     /// Nil if the script has no searches.
@@ -28,7 +28,7 @@ struct ScriptMessages: Sendable {
     }
 
     /// - Parameters:
-    ///   - replyQueue: where answers go, if the script asks for them.
+    ///   - replyQueue: the queue for replies, if the script expects them.
     ///   - held: the seat that a checkout holds.
     func message(
         for step: Script.Step, replyQueue: String, held: HoldAnswer.Leg? = nil
@@ -84,7 +84,7 @@ struct ScriptMessages: Sendable {
 
     private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg?) -> [UInt8] {
         var request = requests.request(number)
-        // A family has one address, and one name, because `trip.change` corrects only a common name.
+        // The members of a family share an address and a name, because `trip.change` corrects only a common name.
         if number != step.booking {
             let head = requests.request(step.booking)
             request.email = head.email
@@ -102,7 +102,7 @@ struct ScriptMessages: Sendable {
 
     private static func newName(_ booking: Int) -> String { "Viajero \(booking)" }
 
-    /// Finds the outcome that an event is, and whether it is the one that its command asked for.
+    /// Maps an event to the index of its outcome, and checks that the event is the expected result of the command.
     /// - Returns: nil if the event is not about this script.
     func classify(event: AMQPMessage) -> (index: Int, isCorrect: Bool)? {
         guard let number = requests.number(in: event.body) else { return nil }
@@ -119,20 +119,20 @@ struct ScriptMessages: Sendable {
         )
     }
 
-    /// The same for an answer, which counts for the first outcome of its command.
+    /// Maps a reply to the index of its command's first outcome, and checks that the reply reports success.
     func classify(reply: AMQPMessage) -> (index: Int, isCorrect: Bool)? {
         guard let index = index(ofReply: reply) else { return nil }
         let isBooking = script.step(at: index).action.isBooking
         return (index, reply.bodyContains(isBooking ? #""status":"confirmed""# : #""ok":true"#))
     }
 
-    /// The index of the first outcome of the answered command; nil if the command is not of this script.
+    /// The index of the first outcome of the answered command; nil if the command does not belong to this script.
     func index(ofReply reply: AMQPMessage) -> Int? {
         reply.correlationID.flatMap { Int($0) }.flatMap(script.index(ofBooking:))
     }
 }
 
 extension AMQPMessage {
-    /// Searches the body. Decoding it would take CPU time from what is measured.
+    /// Searches the raw body, because decoding it would take CPU time from the measured services.
     fileprivate func bodyContains(_ text: String) -> Bool { body.index(following: Array(text.utf8)) != nil }
 }

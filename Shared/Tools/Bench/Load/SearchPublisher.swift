@@ -3,7 +3,7 @@ import CarameloContract
 
 /// Publishes the searches that precede the checkouts of `browse`, and checks their replies.
 struct SearchPublisher {
-    /// The limit of unanswered searches. A longer queue could make searches expire, which they do after 30 s.
+    /// The maximum number of unanswered searches. In a longer queue, searches could reach their expiry time of 30 s.
     static let window = 200
     /// Distinguishes the correlation ids of searches from those of holds.
     private static let correlationPrefix = "s"
@@ -34,7 +34,7 @@ struct SearchPublisher {
     }
 
     /// Records a reply, if it belongs to a search.
-    /// - Returns: the index of the checkout whose searches are all answered as a result.
+    /// - Returns: the index of the search's checkout, if this reply was the last that the checkout waited for.
     func record(_ reply: AMQPMessage) -> Int? {
         guard let id = reply.correlationID, id.hasPrefix(Self.correlationPrefix), let number = Int(id.dropFirst())
         else {

@@ -23,7 +23,7 @@ struct Timetable: Sendable {
     /// The flights' ids as they appear in a reply, with the closing quote.
     private let ids: [[UInt8]]
 
-    /// Gives ``size`` flights their origin and times.
+    /// Assigns an origin and times to ``size`` flights.
     /// - Parameter origin: a name that no other timetable uses.
     init(_ flights: [FlightSchedule], from origin: String) {
         let midnight = Timestamp(milliseconds: Int64(Self.firstDay.daysSince1970) * 86_400_000)

@@ -1,18 +1,18 @@
 import CarameloHarness
 
-/// How fast notifier mails the confirmations that wait for it, to a ``SlowMailServer``.
+/// Measures how fast notifier sends a backlog of confirmation mails to a ``SlowMailServer``.
 struct Mailing: Codable, Sendable {
     /// `MAIL_CONNECTIONS` of each replica; nil for the default.
     let connections: Int?
     let bookings: Int
-    /// The bookings whose confirmation has arrived, and the confirmations that came again.
+    /// The number of bookings whose confirmation has arrived, and the number of duplicate confirmations.
     let confirmations, duplicates: Int
-    /// From the first mail to the last. Welcomes count, too.
+    /// The rate between the first and the last mail, including welcome mails.
     let mailsPerSecond: Double
 
     var isComplete: Bool { confirmations == bookings }
 
-    /// Measures with the default number of connections, and with more.
+    /// Measures with the default number of SMTP connections, and then with 32.
     static func measure(_ bookings: Int, _ testbed: Testbed, _ session: Session) async throws -> [Mailing] {
         var results: [Mailing] = []
         for connections in [nil, 32] {

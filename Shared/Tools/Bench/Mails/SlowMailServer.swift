@@ -2,16 +2,17 @@ import CarameloHarness
 import CarameloLocking
 import Foundation
 
-/// An SMTP server on loopback that takes every mail after a delay. It reads only the `Message-ID`: the mail server of
-/// the tests parses each mail, and its CPU time would be measured, too.
+/// An SMTP server on the loopback interface that accepts every mail after a delay. It reads only the `Message-ID`. The
+/// tests' mail server is unsuitable, because it parses each mail and its CPU time would distort the measurement.
 final class SlowMailServer: Sendable {
     struct Mail: Sendable {
         /// The `Message-ID` with its brackets.
         let id: String
-        /// When it was taken, by the steady clock.
+        /// When the mail was accepted, on the monotonic clock.
         let time: UInt64
     }
 
+    /// The delay before each mail is accepted.
     static let milliseconds = 100
 
     let port: Int
@@ -39,10 +40,10 @@ final class SlowMailServer: Sendable {
         Thread.detachNewThread { self.serve() }
     }
 
-    /// The mails so far, in their order.
+    /// The mails accepted so far, in order.
     var mails: [Mail] { accepted.withLock { $0 } }
 
-    /// Takes no more connections.
+    /// Stops accepting connections.
     func stop() { shutdown(listener, Int32(SHUT_RDWR)) }
 
     private func serve() {
@@ -74,7 +75,7 @@ final class SlowMailServer: Sendable {
         }
     }
 
-    /// Reads a mail to its end; nil if the connection ends before.
+    /// Reads a mail to its end, and returns its `Message-ID`; nil if the connection closes first.
     private static func messageID(_ line: () -> String?) -> String? {
         let header = "Message-ID: "
         var id = ""

@@ -57,7 +57,7 @@ extension Results {
         let nines = max(2, log10(Double(measured.map(\.sent).max() ?? 100)))
         let own = measured.filter { $0.subject != "raw" }
         let lines = measured.map { measurement in
-            // `raw` has the colour of the plain requests at its rate.
+            // The `raw` curve uses the same colour as the plain requests at the same rate.
             let index = own.lastIndex { $0.rate == measurement.rate && $0.kind == measurement.kind } ?? 0
             return LogPlot.Line(
                 name: "\(measurement.name), \(NumberFormat.count(Int(measurement.rate ?? 0))) per second",
@@ -84,7 +84,7 @@ extension Results {
 }
 
 extension Results.Setup {
-    /// The place and time of the run in one line.
+    /// A one-line description of where and when the run took place.
     var description: String {
         let location =
             deployment ?? "\(processors) processors (\(processor)), \(gigabytes) GB, servers on the same machine"

@@ -54,7 +54,7 @@ extension Results {
             })
     }
 
-    /// The measurements of a kind: at each rate, and the median one at full load.
+    /// Returns a kind's measurement at each fixed rate, followed by its median round at full load.
     func loads(of kind: LoadKind) -> [Measurement] {
         rates.filter { $0.name == kind.rawValue } + [median(of: kind.rawValue)].compactMap(\.self)
     }
@@ -125,7 +125,7 @@ extension Results {
             [part.name, "\(part.processes)", part.processorMilliseconds.decimals(3)]
                 + [part.megabytesBefore, part.megabytesPeak, part.megabytesAfter].map { $0.decimals(1) }
         }
-        // The services have names in lower case without blanks.
+        // Only the names of services begin with a lower-case letter and contain no spaces.
         let services = parts.filter { $0.name.first?.isLowercase == true && !$0.name.contains(" ") }
         let sum = services.reduce(0) { $0 + $1.processorMilliseconds }
         if !rows.isEmpty { rows.append(["all services", "", sum.decimals(3), "", "", ""]) }
@@ -136,14 +136,14 @@ extension Results {
 }
 
 extension Double {
-    /// Writes the number with a fixed number of decimals, such as `1,234.50`.
+    /// Formats the number with a fixed number of decimals, such as `1,234.50`.
     func decimals(_ count: Int) -> String {
         let text = String(format: "%.\(count)f", magnitude)
         let whole = Int(text.prefix { $0 != "." }) ?? 0
         return (self < 0 ? "-" : "") + NumberFormat.count(whole) + text.drop { $0 != "." }
     }
 
-    /// Writes a time in milliseconds for people, such as `1.25 ms` or `3.4 s`.
+    /// Formats a number of milliseconds with a suitable unit, such as `1.25 ms` or `3.4 s`.
     var milliseconds: String {
         switch self {
         case ..<10: "\((self * 100).rounded() / 100) ms"

@@ -2,12 +2,13 @@ import CarameloCommandLine
 import CarameloHarness
 import CarameloLanguages
 
-/// How long one publisher's commands wait while booking-intake processes another publisher's backlog of the same kind.
+/// Measures how long one publisher's commands wait while booking-intake processes another publisher's backlog of the
+/// same kind.
 struct BacklogWait: Codable, Sendable {
     static let defaultBacklog = 50_000
     /// The replicas of booking-intake, as many as the Helm chart starts by default. They have no CPU limit.
     static let replicas = 2
-    /// The commands per second of the publisher that waits.
+    /// The commands per second that the delayed publisher sends.
     static let rate = 5
 
     let kind: LoadKind
@@ -18,8 +19,8 @@ struct BacklogWait: Codable, Sendable {
     let wait: Latency
     let isComplete: Bool
 
-    /// Queues the backlog while booking-intake is stopped. From its first outcome to its last, the other publisher
-    /// sends commands at a steady rate.
+    /// Queues the backlog while booking-intake is stopped. Between the first and the last outcome of the backlog, the
+    /// other publisher sends commands at a steady rate.
     static func measure(
         _ kind: LoadKind, backlog count: Int, of busy: Session, delaying other: Session, _ testbed: Testbed
     ) async throws -> BacklogWait {

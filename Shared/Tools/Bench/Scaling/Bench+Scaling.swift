@@ -4,7 +4,7 @@ extension Bench {
     /// The CPU limit of each replica. The default leaves most of a two-core machine to the servers.
     var coresPerReplica: Double { cores ?? 0.03 }
 
-    /// Refuses options that do not fit `--scaling`, and options that need it.
+    /// Rejects options that conflict with `--scaling`, and options that require it when it is absent.
     func validateScaling() throws {
         guard scaling else {
             guard cores == nil else { throw ValidationError("--cores requires --scaling.") }

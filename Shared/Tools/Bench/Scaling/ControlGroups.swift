@@ -1,7 +1,7 @@
 import CarameloHarness
 import Foundation
 
-/// The place in the cgroup hierarchy in which this user can create cgroups with a CPU limit.
+/// Limits the CPU time of processes, in a part of the cgroup hierarchy in which the current user can create cgroups.
 struct ControlGroups: Equatable, Sendable {
     enum Version: Sendable { case v1, v2 }
 
@@ -13,8 +13,9 @@ struct ControlGroups: Equatable, Sendable {
 
     private static let prefix = "caramelo-bench-"
 
-    /// Finds the nearest writable cgroup, from this process's own upwards, whose children have the CPU controller.
-    /// With cgroups v2 that is usually an ancestor, because a cgroup with processes does not pass controllers on.
+    /// Finds the nearest writable cgroup whose children have the CPU controller, searching upwards from this process's
+    /// cgroup. With cgroups v2 the result is usually an ancestor, because a cgroup that contains processes cannot
+    /// enable controllers for its children.
     /// - Parameters:
     ///   - membership: the contents of `/proc/self/cgroup`.
     ///   - mount: the directory in which the hierarchies are mounted.

@@ -1,8 +1,8 @@
 /// The throughput of CPU-limited replicas of booking-intake for one kind of command.
 struct LimitedRate: Codable, Sendable {
-    /// The time for which the replicas were limited.
+    /// The period during which the replicas were limited.
     struct Period: Sendable {
-        /// By the steady clock.
+        /// The start and end, on the monotonic clock.
         let times: ClosedRange<UInt64>
         /// The CPU time of all replicas.
         let processorSeconds: Double
@@ -14,7 +14,7 @@ struct LimitedRate: Codable, Sendable {
     let sent, measured: Int
     let seconds: Double
     let outcomesPerSecond: Double
-    /// The fraction of their CPU limit that the replicas used. Well below 1, something else was the bottleneck.
+    /// The fraction of their CPU limit that the replicas used. A value well below 1 indicates another bottleneck.
     let utilization: Double
     let isComplete: Bool
 

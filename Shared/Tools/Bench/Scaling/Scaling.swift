@@ -13,7 +13,7 @@ struct Scaling: Codable, Sendable {
 
     var tables: [ResultTable] { [rateTable, waitTable] }
 
-    /// The gains in one line.
+    /// A one-line summary of the throughput gained for each kind.
     var headline: String {
         let gains = pairs.map { "\($0.one.kind) \(Self.gain($0))" }.joined(separator: ", ")
         return "Throughput of \(replicas) replicas relative to one: \(gains)"

@@ -1,6 +1,7 @@
 import CarameloHarness
 
-/// Measures what additional replicas of booking-intake gain, and how one publisher's backlog delays another publisher.
+/// Measures the throughput gained by additional replicas of booking-intake, and how long one publisher's backlog delays
+/// another publisher.
 struct ScalingRun: Sendable {
     let options: Bench
     let groups: ControlGroups
@@ -85,7 +86,8 @@ struct ScalingRun: Sendable {
             kind, replicas: replicas.count, coresPerReplica: options.coresPerReplica, batches.map(\.journal), period)
     }
 
-    /// Waits for 90 % of the outcomes, because some replicas run out of work before the end; or for `--seconds`.
+    /// Waits for 90 % of the outcomes, but no longer than `--seconds`. The last outcomes are excluded because some
+    /// replicas run out of work before the end.
     private func waitForMostOutcomes(of batches: [RequestBatch]) async throws {
         let total = batches.reduce(0) { $0 + $1.script.count }
         let deadline = ContinuousClock.now + .seconds(options.seconds)

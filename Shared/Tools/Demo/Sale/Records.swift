@@ -1,6 +1,6 @@
 import FoundationEssentials
 
-/// What the customers have paid and received. The verdict compares the system with these files.
+/// The files that record the customers' payments and received mails. ``SaleCheck`` compares the system with them.
 struct Records {
     /// The payment for one seat.
     struct Payment: Codable {
@@ -39,7 +39,7 @@ struct Records {
         throw SaleFailure("the mail to \(address) did not arrive")
     }
 
-    /// The mails so far. Delivery is at least once, so duplicates are left out.
+    /// Returns the mails received so far. Delivery is at least once, so duplicates are removed.
     func mails() throws -> [Mail] {
         let index = try Data(contentsOf: URL(filePath: folder + "/mails/index.jsonl"))
         // The last line is empty, or is still being written.

@@ -27,7 +27,7 @@ final class Rush: Sendable {
         let payments = try await withThrowingTaskGroup(of: [Records.Payment].self) { group in
             for buyer in 1...Self.buyers {
                 group.addTask { try await self.checkOut(buyer, killingAt: free / 2) }
-                // With this interval, the crash finds checkouts at every stage.
+                // This interval ensures that the crash interrupts checkouts at every stage.
                 try await Task.sleep(for: .milliseconds(10))
             }
             var payments: [Records.Payment] = []
@@ -35,7 +35,8 @@ final class Rush: Sendable {
             return payments
         }
         try records.save(records.payments() + payments)
-        // Once the flight is cancelled, notifier would replace an unsent confirmation with the later news.
+        // Wait for the confirmations here. After the flight is cancelled, notifier would replace an unsent confirmation
+        // with the later notice.
         for payment in payments { _ = try await records.mail(to: payment.email, where: \.isConfirmation) }
         let refused = Self.buyers - payments.count
         Output.standard.line("\(payments.count) buyers are confirmed. \(refused) are told flight_full before they pay.")

@@ -12,7 +12,7 @@ struct Sale: AsyncParsableCommand {
 
     static let configuration = CommandConfiguration(
         abstract: "Runs one step of ./dev demo, on a system without other bookings.")
-    /// The limit for every wait. It is long enough for a restart on a slow machine.
+    /// The timeout for every wait. It is long enough for a restart on a slow machine.
     static let timeout = Duration.seconds(300)
 
     @Argument(help: "The step to run.")
@@ -48,7 +48,7 @@ struct Sale: AsyncParsableCommand {
     }
 }
 
-/// A reply or a timeout after which the demo can't continue.
+/// An unexpected reply or a timeout, after which the demo cannot continue.
 struct SaleFailure: Error, CustomStringConvertible {
     let description: String
 

@@ -6,7 +6,7 @@ import CarameloLanguages
 
 /// Compares the bookings, flights, mails, ledger and statistics with the timetable and the shop's payments.
 struct SaleCheck {
-    /// A statement of the verdict, with the evidence against it.
+    /// A statement that the demo prints, with any differences that disprove it.
     private struct Claim {
         let text: String
         var differences: [String] = []
@@ -26,7 +26,7 @@ struct SaleCheck {
 
     /// The number of bookings that the family has exchanged.
     private var exchanged: Int { payments.count(where: \.isCredited) }
-    /// What the shop keeps: its charges, less the credits of the exchange and the refunds of the stranded passengers.
+    /// The shop's charges, minus the credits for the exchange and the refunds to the stranded passengers.
     private var revenue: Int {
         payments.filter { !$0.isCredited }.reduce(0) { $0 + $1.amount } - stranded * timetable.outbound.total
     }
