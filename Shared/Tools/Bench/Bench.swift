@@ -155,10 +155,12 @@ struct Bench: LongRun {
         }
         guard against != nil || !yes else { throw ValidationError("--yes requires --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }
-        guard !why || kinds == nil && !allKinds && mails == nil && flights == nil else {
+        let hasDefaultLoad = kinds == nil && !allKinds && mails == nil && flights == nil
+        guard !why || hasDefaultLoad else {
             throw ValidationError("--why sends plain requests: omit --kinds, --all-kinds, --mails and --flights.")
         }
-        let hasWork = rounds > 0 || !rates.perSecond.isEmpty || against == nil && (hasExtras || starts > 0)
+        let hasPrivateWork = against == nil && (hasExtras || starts > 0)
+        let hasWork = rounds > 0 || !rates.perSecond.isEmpty || hasPrivateWork
         guard hasWork else { throw ValidationError("--rounds 0 and --rates none leave nothing to do.") }
     }
 

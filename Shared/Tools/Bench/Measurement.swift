@@ -74,8 +74,8 @@ struct Measurement: Codable, Sendable {
     /// Whether every command was confirmed and has its correct outcomes and reply, and every search has a correct
     /// reply.
     var isComplete: Bool {
-        confirmed == sent && outcomes == sent && answers == asked && rejected == 0
-            && searches.map { $0.answers == $0.asked && $0.wrong == 0 } != false
+        let areSearchesComplete = searches.map { $0.answers == $0.asked && $0.wrong == 0 } ?? true
+        return confirmed == sent && outcomes == sent && answers == asked && rejected == 0 && areSearchesComplete
     }
 
     /// The label in result tables: `raw`, or the kind.

@@ -18,6 +18,7 @@ struct SampleHistory {
             let day = today.advanced(by: -daysAgo)
             for (index, destination) in destinations.enumerated() {
                 let expected = Self.demand(of: index, on: day, daysAgo: daysAgo)
+                // Round up with a probability equal to the fractional part.
                 let count = Int(expected) + (random.number(0...999) < Int(expected * 1_000) % 1_000 ? 1 : 0)
                 for _ in 0..<count { lines.append(row(day, destination, &random)) }
             }

@@ -53,7 +53,10 @@ package final class ChildProgram: Sendable {
     private func reap() {
         var raw: Int32 = 0
         while waitpid(id, &raw, 0) < 0, errno == EINTR {}
-        status.withLock { $0 = raw & 0x7f == 0 ? raw >> 8 & 0xff : -(raw & 0x7f) }
+        // Swift does not import the macros WTERMSIG and WEXITSTATUS.
+        let signalNumber = raw & 0x7f
+        let exitStatus = (raw >> 8) & 0xff
+        status.withLock { $0 = signalNumber == 0 ? exitStatus : -signalNumber }
         termination.leave()
     }
 

@@ -24,7 +24,8 @@ package struct PrivateServers: Sendable {
         try await Self.script(["start", folder, server ?? ""], hasPowerCuts ? ["CARAMELO_POWER_CUTS": "1"] : [:])
         let values = try Self.settings(in: folder)
         func port(_ name: String, of owner: String) -> String {
-            server ?? owner == owner ? values[name] ?? "" : TestEnvironment.value(name)
+            let isPrivate = server == nil || server == owner
+            return isPrivate ? values[name] ?? "" : TestEnvironment.value(name)
         }
         servers = Servers(
             amqpPort: port("AMQP_PORT", of: "rabbitmq"), adminPort: port("ADMIN_PORT", of: "rabbitmq"),

@@ -54,6 +54,7 @@ extension Results {
     private var curves: HTML {
         let measured = rates.filter { $0.outcome != nil }
         if measured.isEmpty { return HTML() }
+        // The horizontal axis counts the nines of a percentile: 90 % is 1, 99 % is 2, and so on.
         let nines = max(2, log10(Double(measured.map(\.sent).max() ?? 100)))
         let own = measured.filter { $0.subject != "raw" }
         let lines = measured.map { measurement in

@@ -113,9 +113,8 @@ struct SaleCheck {
         claim.expect("recipients", inboxes.keys.sorted(), customers.keys.sorted())
         for (address, paid) in customers.sorted(by: { $0.key < $1.key }) {
             let inbox = inboxes[address] ?? []
-            let notice =
-                paid.contains { !$0.isCredited && cancelled.contains($0.requestID) }
-                ? "cancelled" : timetable.replacement.id
+            let isStranded = paid.contains { !$0.isCredited && cancelled.contains($0.requestID) }
+            let notice = isStranded ? "cancelled" : timetable.replacement.id
             let isNotified = inbox.contains { !$0.isConfirmation && !$0.isExchange && $0.text.contains(notice) }
             claim.expect("confirmations to \(address)", inbox.count(where: \.isConfirmation), 1)
             claim.expect("a mail to \(address) says \"\(notice)\"", isNotified, true)
