@@ -309,7 +309,7 @@ let otherTests = [
         ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
     tests(
         "Chaos", in: "System", of: "caramelo-chaos",
-        ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloModel", "CarameloSupport"]),
+        ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloHTML", "CarameloModel", "CarameloSupport"]),
     tests("Bench", in: "System", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
     tests(
         "Integration", in: "System", of: "CarameloSupport",

@@ -60,7 +60,7 @@ extension BookingClient {
         try connection.openChannel(channel)
         let state: QueueState
         do throws(AMQPError) {
-            let status = try connection.look(at: queue, channel: channel)
+            let status = try connection.counts(of: queue, channel: channel)
             state = status.map { $0.consumers > 0 ? .consumed : .idle } ?? .unknown
         } catch {
             switch error.code {

@@ -13,7 +13,7 @@ extension AMQPConnection {
 
     /// Returns a queue's counts; `nil` if the queue's leader appears to be unresponsive. If both counts are zero, the
     /// queue may be empty or may have no leader.
-    package mutating func look(at queue: String, channel: UInt16) throws(AMQPError) -> QueueCounts? {
+    package mutating func counts(of queue: String, channel: UInt16) throws(AMQPError) -> QueueCounts? {
         let start = ContinuousClock.now
         let reply = try declareQueue(queue, isPassive: true, channel: channel)
         let counts = (reply.messages, reply.consumers)

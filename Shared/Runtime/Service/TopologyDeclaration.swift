@@ -163,7 +163,7 @@ package struct TopologyDeclaration: Sendable {
             missing.queue(queue) == nil
         else { return nil }
         do throws(AMQPError) {
-            return try connection.look(at: queue, channel: Self.channel)
+            return try connection.counts(of: queue, channel: Self.channel)
         } catch {
             guard topology.isOperators, error.code == .server(404) else { throw error }
             missing.recordMissing(.queue(declared))

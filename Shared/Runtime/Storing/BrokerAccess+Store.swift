@@ -81,7 +81,7 @@ extension BrokerConnection<ConsumeRole> {
     fileprivate func reachesLeader() -> Bool {
         perform { role, connection throws(AMQPError) in
             guard role.machine.isSubscribed else { return false }
-            let counts = try connection.look(at: role.queue, channel: role.machine.channel)
+            let counts = try connection.counts(of: role.queue, channel: role.machine.channel)
             if counts?.consumers == 0, role.machine.term == nil {
                 throw AMQPError(.connectionLost, "the broker node can't reach '\(role.queue)'")
             }

@@ -14,7 +14,9 @@ package struct PrivateServers: Sendable {
     ///     two.
     ///   - authority: signs a certificate for `localhost`, with which RabbitMQ and PostgreSQL also accept TLS.
     ///   - hasPowerCuts: whether ``cutPower()`` is possible, which needs root.
-    package init(_ name: String, only server: String? = nil, authority: Authority? = nil, hasPowerCuts: Bool = false)
+    package init(
+        _ name: String, only server: String? = nil, authority: CertificateAuthority? = nil, hasPowerCuts: Bool = false
+    )
         async throws
     {
         folder = TestEnvironment.folder + "/" + name

@@ -70,8 +70,8 @@ package struct RawChannel: ~Copyable {
     }
 
     /// Counts the waiting messages and the consumers of an existing queue; `nil` if its leader doesn't answer.
-    package mutating func look(at queue: String) throws -> (messages: Int, consumers: Int)? {
-        try connection.look(at: queue, channel: 1)
+    package mutating func counts(of queue: String) throws -> (messages: Int, consumers: Int)? {
+        try connection.counts(of: queue, channel: 1)
     }
 
     /// Keeps the connection alive. Messages that arrive stay unacknowledged, so no other consumer receives them.

@@ -57,8 +57,8 @@ package final class ServiceProcess: Sendable {
     // MARK: The operations port
 
     /// Sends a GET request to the operations port. `path` has no leading slash.
-    package func get(_ path: String) async throws -> HTTPAnswer {
-        try await HTTPAnswer("GET", "http://127.0.0.1:\(port)/\(path)", within: Int(hangSeconds))
+    package func get(_ path: String) async throws -> TestHTTPResponse {
+        try await TestHTTPResponse("GET", "http://127.0.0.1:\(port)/\(path)", within: Int(hangSeconds))
     }
 
     /// Whether the metrics report a queue as stalled.
@@ -70,7 +70,7 @@ package final class ServiceProcess: Sendable {
     /// - Parameter form: the fields of a form for a POST request.
     package func ask(
         _ path: String, form: KeyValuePairs<String, String>? = nil, headers: [String: String] = [:]
-    ) async throws -> HTTPAnswer {
+    ) async throws -> TestHTTPResponse {
         var arguments = ["-sS", "-i", "-m", "\(hangSeconds)", "--noproxy", "*", "http://127.0.0.1:\(port)\(path)"]
         for (name, value) in headers { arguments += ["-H", "\(name): \(value)"] }
         if let form {
@@ -86,7 +86,7 @@ package final class ServiceProcess: Sendable {
             let field = line.split(separator: ":", maxSplits: 1)
             return field.count == 2 ? (field[0].lowercased(), field[1].trimmingCharacters(in: .whitespaces)) : nil
         }
-        return HTTPAnswer(
+        return TestHTTPResponse(
             status: status, headers: Dictionary(fields) { $1 }, body: parts.count > 1 ? String(parts[1]) : "")
     }
 

@@ -182,7 +182,7 @@ package final class TestSystem: Sendable {
     /// - Returns: the decoded response; `nil` if it is empty.
     @discardableResult
     package func broker(_ method: String, _ path: String, _ body: String? = nil) async throws -> Any? {
-        let response = try await HTTPAnswer(
+        let response = try await TestHTTPResponse(
             method, "\(adminURL)/api/\(path)", json: body, as: "guest", within: Int(hangSeconds))
         guard response.status < 400 else { throw TestFailure("\(method) \(path): \(response.status) \(response.body)") }
         return try? JSONSerialization.jsonObject(with: Data(response.body.utf8))

@@ -77,7 +77,7 @@ struct JournalTests {
                         guard let number = page.headers["offset"]?.int else { return }
                         numbers.append(number)
                         guard number == 0, connection.canRaisePrefetch else { return }
-                        let look = try connection.use { try $0.look(at: RecoveryJournal.name, channel: $1) }
+                        let look = try connection.use { try $0.counts(of: RecoveryJournal.name, channel: $1) }
                         #expect(look?.messages ?? 0 >= count - StoreConnection.window, "the others are held back")
                     }
                     return numbers

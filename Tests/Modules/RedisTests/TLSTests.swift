@@ -10,11 +10,11 @@ import Testing
 struct TLSTests {
     /// Runs `body` with new certificates in a temporary folder.
     private func withCertificates(
-        _ body: (_ folder: String, _ authority: Authority) async throws -> Void
+        _ body: (_ folder: String, _ authority: CertificateAuthority) async throws -> Void
     ) async throws {
         let folder = TestEnvironment.folder + "/redis-tls-\(UInt32.random(in: 0...(.max)))"
         defer { try? FileManager.default.removeItem(atPath: folder) }
-        let authority = try await Authority(in: folder + "/authority")
+        let authority = try await CertificateAuthority(in: folder + "/authority")
         try await authority.certify("server", in: folder)
         try await authority.certify("client", in: folder)
         try await body(folder, authority)
@@ -59,7 +59,7 @@ struct TLSTests {
                 #expect(error.description.contains(":\(server.port): "))
                 return error.description
             }
-            _ = try await Authority(in: folder + "/stranger")
+            _ = try await CertificateAuthority(in: folder + "/stranger")
             let stranger = try await refusal(connect(server, folder, authorities: "stranger/ca.pem"))
             #expect(stranger.contains("not signed by a CA in TLS_CA_FILE"))
             let missing = try await refusal(connect(server, folder, authorities: "client.key"))

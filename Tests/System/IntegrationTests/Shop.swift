@@ -128,7 +128,7 @@ final class Shop {
     }
 
     /// Counts the waiting messages and the consumers of a queue.
-    func look(at queue: String) throws -> (messages: Int, consumers: Int)? { try raw.look(at: queue) }
+    func counts(of queue: String) throws -> (messages: Int, consumers: Int)? { try raw.counts(of: queue) }
 
     private func receive() throws {
         for delivery in try raw.take(.max, within: 0.02) {

@@ -57,7 +57,7 @@ extension TestSystem {
 
     /// Waits until the report matches PostgreSQL and no rebuild is running, then checks the reports of each
     /// destination, of today, and of today's week and month.
-    func expectExactFigures() async throws {
+    func expectExactStatistics() async throws {
         var last = ("", "")
         do {
             try await eventually("figures exactly as stored") {

@@ -34,7 +34,7 @@ struct LibraryQueueTests {
         /// Waits until the queue has this many messages that no consumer has received.
         func waitFor(ready: Int, consumers: Int) async throws {
             try await eventually("\(ready) messages are ready, with \(consumers) consumers") {
-                try raw.look(at: name + ".outcomes").map { $0 == (ready, consumers) } ?? false
+                try raw.counts(of: name + ".outcomes").map { $0 == (ready, consumers) } ?? false
             }
         }
     }

@@ -90,11 +90,15 @@ struct BrokerLimitTests {
             try await refuseConnections(system)
             try await system.broker("DELETE", "connections/\(id)")
             for number in 1...300 { try shop.request("b\(number)") }
-            try await shop.wait("the replica stops consuming") { try shop.look(at: QueueName.requests)?.consumers == 1 }
+            try await shop.wait("the replica stops consuming") {
+                try shop.counts(of: QueueName.requests)?.consumers == 1
+            }
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 300 }
             #expect(try await shop.answers(to: [shop.command("cancel", "unknown")]).map(\.code) == [.notFound])
             try await system.broker("DELETE", "vhost-limits/\(system.name)/max-connections")
-            try await shop.wait("the replica consumes again") { try shop.look(at: QueueName.requests)?.consumers == 2 }
+            try await shop.wait("the replica consumes again") {
+                try shop.counts(of: QueueName.requests)?.consumers == 2
+            }
         }
     }
 

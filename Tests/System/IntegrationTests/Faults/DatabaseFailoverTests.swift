@@ -50,7 +50,7 @@ struct DatabaseFailoverTests {
         try await TestSystem.with(environment: environment) { system in
             _ = try await tell(new, "REPLICAOF", "127.0.0.1", "\(old.port)")
             #expect(try await system.book().status == .confirmed)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             _ = try await tell(old, "SET", "last", "written")
             try await eventually("the replica has all data") { try await tell(new, "GET", "last").contains("written") }
 
@@ -58,7 +58,7 @@ struct DatabaseFailoverTests {
             _ = try await tell(old, "REPLICAOF", "127.0.0.1", "\(new.port)")
             try address.move(to: new.port)
             for _ in 1...3 { #expect(try await system.book().status == .confirmed) }
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await system.report().bookingsConfirmed == 4)
             #expect(try await system.deadLetters().isEmpty)
         }

@@ -63,13 +63,13 @@ struct QuarantineTests {
             outcome["passenger_name"] = "Hang"
             let body = Array(try JSONSerialization.data(withJSONObject: outcome))
             for _ in 1...1_000 { try raw.publish(body, to: "", key: queue, headers: ["caramelo-starts": .int(1)]) }
-            try await eventually("the messages wait") { try raw.look(at: queue)?.messages == 1_000 }
+            try await eventually("the messages wait") { try raw.counts(of: queue)?.messages == 1_000 }
 
             let replicas = try (1...10).map { _ in try system.start("poison-consumer") }
             var peak = 0
             try await eventually("every replica has held a batch, and several have at the same time") {
                 // A quorum queue counts each fetched message as a consumer until the message is settled.
-                peak = max(peak, try raw.look(at: queue)?.consumers ?? 0)
+                peak = max(peak, try raw.counts(of: queue)?.consumers ?? 0)
                 return peak >= 10 && replicas.allSatisfy { $0.logged.contains("a handler hangs") }
             }
             #expect(peak <= 32)

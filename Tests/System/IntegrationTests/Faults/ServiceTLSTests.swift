@@ -10,7 +10,7 @@ struct ServiceTLSTests {
     /// Servers with TLS, and a system that uses them.
     private struct Fixture {
         let folder: String
-        let authority: Authority
+        let authority: CertificateAuthority
         let privateServers: PrivateServers
         let redis: ExtraServer
         let system: TestSystem
@@ -45,8 +45,8 @@ struct ServiceTLSTests {
 
     private static func withServers(_ name: String, _ body: (Fixture) async throws -> Void) async throws {
         let folder = TestEnvironment.folder + "/\(name)-files"
-        let authority = try await Authority(in: folder + "/authority")
-        _ = try await Authority(in: folder + "/stranger")
+        let authority = try await CertificateAuthority(in: folder + "/authority")
+        _ = try await CertificateAuthority(in: folder + "/stranger")
         try await authority.certify("client", in: folder)
         let privateServers = try await PrivateServers(name, authority: authority)
         try await attempt {

@@ -33,7 +33,7 @@ struct UnhealthyReplicaTests {
             for number in 1...5 { try shop.request("b\(number)") }
             let cancellation = try shop.command("cancel", "unknown")
             try await shop.wait("it has noticed") { try await unhealthy.get("readyz").body.contains("PostgreSQL: ") }
-            #expect(try shop.look(at: QueueName.requests)?.messages ?? 0 == 0)
+            #expect(try shop.counts(of: QueueName.requests)?.messages ?? 0 == 0)
 
             let healthy = try system.start("booking-intake")
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 5 }
@@ -102,7 +102,7 @@ struct UnhealthyReplicaTests {
             intake.signal(SIGSTOP)
             for number in 1...200 { try shop.request("b\(number)") }
             try await shop.wait("the others wait in the queue") {
-                try shop.look(at: QueueName.requests)?.messages ?? 0 >= 200 - 32
+                try shop.counts(of: QueueName.requests)?.messages ?? 0 >= 200 - 32
             }
             intake.signal(SIGCONT)
             // The backlog makes the prefetch grow. If a second consumer appeared, it would be a cancelled consumer that
@@ -110,7 +110,7 @@ struct UnhealthyReplicaTests {
             var counts = (messages: Int.max, consumers: 0)
             let deadline = ContinuousClock.now + .hang
             while counts.messages > 0, counts.consumers < 2, .now < deadline {
-                counts = try #require(try shop.look(at: QueueName.requests))
+                counts = try #require(try shop.counts(of: QueueName.requests))
             }
             #expect(counts.consumers < 2)
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 700 }

@@ -32,7 +32,7 @@ struct DeadLetterPageTests {
     }
 
     /// The value of a hidden field.
-    private func hidden(_ name: String, in page: HTTPAnswer) throws -> String {
+    private func hidden(_ name: String, in page: TestHTTPResponse) throws -> String {
         let start = "name=\"\(name)\" value=\""
         let rest = try #require(page.body.range(of: start).map { page.body[$0.upperBound...] }, "\(page.body)")
         return String(rest.prefix { $0 != "\"" })

@@ -41,7 +41,7 @@ struct BookingPageTests {
         let services = ["booking-intake", "pricing", "stats", "dead-letter", "notifier"]
         try await TestSystem.with(services, environment: environment) { system in
             let stats = system.replicas(of: "stats")[0]
-            func page(_ path: String) async throws -> HTTPAnswer { try await stats.ask(path, headers: login) }
+            func page(_ path: String) async throws -> TestHTTPResponse { try await stats.ask(path, headers: login) }
             func waitFor(_ text: String, on path: String = "/booking?id=ruiz.1") async throws {
                 try await eventually("\(path) has \(text)") { try await page(path).body.contains(text) }
             }

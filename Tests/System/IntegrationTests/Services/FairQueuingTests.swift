@@ -29,7 +29,7 @@ struct FairQueuingTests {
             search.replyTo = "answers"
             try raw.publish(search, to: "bookings", key: "query.flights")
         }
-        _ = try raw.look(at: QueueName.lists)
+        _ = try raw.counts(of: QueueName.lists)
         return raw
     }
 

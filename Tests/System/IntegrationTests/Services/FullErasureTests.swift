@@ -159,7 +159,7 @@ struct FullErasureTests {
         try await eventually("no mail waits", within: 60 + hangSeconds) {
             guard Set(try server.report().mails.map(\.recipient)).isSuperset(of: others) else { return false }
             var channel = try RawChannel(system.amqpURL)
-            for queue in queues where try channel.look(at: queue)?.messages != 0 { return false }
+            for queue in queues where try channel.counts(of: queue)?.messages != 0 { return false }
             channel.close()
             return true
         }
@@ -167,10 +167,10 @@ struct FullErasureTests {
     }
 
     private func expectNoTrace(_ system: TestSystem) async throws {
-        try await system.expectExactFigures()
+        try await system.expectExactStatistics()
         let report = try await system.report()
         #expect(try await system.stats("rebuild").status == 0)
-        try await system.expectExactFigures()
+        try await system.expectExactStatistics()
         #expect(try await system.report() == report)
 
         #expect(try await system.bookings("passenger_name IS NOT NULL AND email IS NOT NULL") == 3)

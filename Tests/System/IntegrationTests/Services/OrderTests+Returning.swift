@@ -22,7 +22,7 @@ extension OrderTests {
                 #expect(done.status == 0, "\(done)")
                 #expect(try await system.storedCommands() == 0)
                 try await shop.wait("each is in its queue once") {
-                    try shop.look(at: QueueName.aftersales)?.messages == commands.count
+                    try shop.counts(of: QueueName.aftersales)?.messages == commands.count
                 }
             }
             #expect(shop.answers.isEmpty)

@@ -81,7 +81,7 @@ extension OrderTests {
             for replica in [first, second] { replica.signal(SIGSTOP) }
             for number in 1...40 { try shop.request("b\(number)") }
             let cancellations = try ["b1", "b40"].map { try shop.command("cancel", $0) }
-            try await shop.wait("all are delivered") { try shop.look(at: QueueName.requests)?.messages == 0 }
+            try await shop.wait("all are delivered") { try shop.counts(of: QueueName.requests)?.messages == 0 }
             first.signal(SIGCONT)
             try await outlastGracePeriod(shop, system)
             second.signal(SIGCONT)
@@ -162,11 +162,11 @@ extension OrderTests {
     /// Starts a second replica after the first one has become the consumer of commands.
     func startStandby(_ shop: Shop, _ system: TestSystem) async throws -> ServiceProcess {
         try await shop.wait("the first replica consumes") {
-            try [QueueName.aftersales, QueueName.requests].allSatisfy { try shop.look(at: $0)?.consumers == 1 }
+            try [QueueName.aftersales, QueueName.requests].allSatisfy { try shop.counts(of: $0)?.consumers == 1 }
         }
         let second = try system.start("booking-intake")
         try await shop.wait("the second one consumes requests") {
-            try shop.look(at: QueueName.requests)?.consumers == 2
+            try shop.counts(of: QueueName.requests)?.consumers == 2
         }
         return second
     }

@@ -62,7 +62,7 @@ struct RecoveryManualTests {
             let erasures = "2020-01-01T00:00:00Z b@example.com\n\(Timestamp.now) c@example.com\n"
             try erasures.write(toFile: shell.folder + "/erasures.txt", atomically: true, encoding: .utf8)
             try await log.expect(11)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
 
             try await shell.type(steps[steps.headings[0]])
             #expect(throws: (any Error).self) { _ = try RawChannel(shop.url) }
@@ -87,7 +87,7 @@ struct RecoveryManualTests {
             #expect(try await system.bookings("email IS NULL") == 1)
             #expect(try await system.bookings("email = 'c@example.com'") == 0)
             #expect(try await system.stored("SELECT count(*) FROM flights WHERE cancelled_at IS NOT NULL") == 1)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await system.deadLetters().isEmpty)
 
             shell.variables["SINCE"] = Timestamp.now.advanced(bySeconds: -3_600).description
@@ -162,7 +162,7 @@ struct RecoveryManualTests {
                 let again = try EventLog(system)
                 try await again.expect(5)
                 #expect(again.bodies == log.bodies)
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
             }
         }
     }

@@ -50,7 +50,7 @@ struct TimeTravelTests {
                 _ = try await system.book(kept)
                 try await restart(after: "cp -a data snapshot")
                 var numbers = [try await makeEvents("Ana", system)]
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
                 for service in ["booking-intake", "stats"] {
                     #expect(try await !system.reports("went_back", in: service))
                 }
@@ -58,7 +58,7 @@ struct TimeTravelTests {
                 for name in ["Eva", "Ida"] {
                     try await restart(after: "rm -r data; cp -a snapshot data")
                     numbers.append(try await makeEvents(name, system))
-                    try await system.expectExactFigures()
+                    try await system.expectExactStatistics()
                 }
                 try await expectOrder(log, numbers)
                 try await eventually("the loss is noticed") { try await system.reports("went_back", in: "stats") }
@@ -116,7 +116,7 @@ struct TimeTravelTests {
                 return try await shell.type(script).contains("done")
             }
             try await expectOrder(log, [lost, try await makeEvents("Eva", system)])
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await shell.type("bookings health || true").contains("went back in time"))
             #expect(try await shell.type("bookings health || true").contains("lost-data.md"))
         }

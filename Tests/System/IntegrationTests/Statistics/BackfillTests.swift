@@ -56,7 +56,7 @@ struct BackfillTests {
                 try JSON.decode(BookingOutcome.self, from: $0.message.body).requestID
             }
             #expect(published == [booking.id, last.id])
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
         }
     }
 
@@ -79,7 +79,7 @@ struct BackfillTests {
             try await eventually("they are counted") {
                 try await system.report().bookingsConfirmed == records.count
             }
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             let forecast = try await system.ask(ForecastQuery(days: 28))
             #expect((forecast.from, forecast.historyDays) == (today, 120))
             #expect(forecast.daily.count == 28 && forecast.daily[0].expected > 9)

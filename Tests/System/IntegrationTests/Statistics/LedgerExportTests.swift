@@ -7,7 +7,7 @@ import Testing
 @Suite(
     "The ledger in the CLI and on the pages", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct LedgerExportTests {
-    private func page(_ system: TestSystem, _ path: String) async throws -> HTTPAnswer {
+    private func page(_ system: TestSystem, _ path: String) async throws -> TestHTTPResponse {
         try await system.replicas(of: "stats")[0].ask(path, headers: ["Accept-Language": "en"])
     }
 

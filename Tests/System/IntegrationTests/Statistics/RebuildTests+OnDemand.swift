@@ -11,7 +11,7 @@ extension RebuildTests {
         try await TestSystem.with { system in
             try await system.load("a", 200)
             try await system.waitUntilSettled(200)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             try system.crash("candy-accounting", environment: ["CANDY_COST": "1"])
             try await system.holdingRebuilds { () async throws in
                 #expect(try await system.stats("rebuild", "--no-wait").status == 0)

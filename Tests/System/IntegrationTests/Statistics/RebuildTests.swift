@@ -12,7 +12,7 @@ struct RebuildTests {
         try await TestSystem.with(hasBrokerUsers: true) { system in
             try await system.load("a", 600)
             try await system.waitUntilSettled(600)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             async let more: Void = system.load("b", 600)
             try await system.holdingRebuilds { () async throws in
                 try await system.redis("FLUSHDB")
@@ -20,7 +20,7 @@ struct RebuildTests {
             }
             try await more
             try await system.waitUntilSettled(1200)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             let verified = try await system.stats("verify")
             #expect(verified.status == 0 && verified.output.contains("equal: 1,200"), "\(verified)")
             #expect(try await system.deadLetters().isEmpty)
@@ -44,7 +44,7 @@ struct RebuildTests {
             try system.crash("booking-intake")
             #expect(try await system.report().rebuilding == true)
             try system.crash("candy-accounting")
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
         }
     }
 
@@ -53,7 +53,7 @@ struct RebuildTests {
         try await TestSystem.with { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             for process in system.replicas(of: "candy-accounting") { process.signal(SIGKILL) }
             try await system.load("b", 200)
             try await system.waitUntilSettled(300)
@@ -65,7 +65,7 @@ struct RebuildTests {
             try await system.broker("DELETE", "queues/\(system.name)/candy-accounting.confirmed")
             try await system.declareTopology()
             try system.crash("candy-accounting")
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await system.stats("verify").status == 0)
         }
     }
@@ -78,7 +78,7 @@ struct RebuildTests {
             try await system.client.publish(ClientMessage("booking.request", child.body), timeout: .hang)
             try await system.load("a", 50)
             try await system.waitUntilSettled(51)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             let base = try await system.redis("HGET", "stats:control", "base")
             try await system.redis("DEL", "stats:\(base):candies:0:0")
             let body = Array(#"{"request_id": "\#(child.id)"}"#.utf8)
@@ -86,7 +86,7 @@ struct RebuildTests {
             try await eventually("a rebuild has started") {
                 try await system.redis("HGET", "stats:control", "base") != base
             }
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await system.deadLetters().isEmpty)
         }
     }
@@ -96,7 +96,7 @@ struct RebuildTests {
         try await TestSystem.with { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             let before = try await system.report().candies
             try system.crash("candy-accounting", environment: ["CANDY_MAX_AGE": "20"])
             try await eventually("stats knows the new setting") {
@@ -150,7 +150,7 @@ struct RebuildTests {
                 """
             try await system.redis("EVAL", script, "0")
             try system.crash("stats")
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
         }
     }
 
@@ -167,7 +167,7 @@ struct RebuildTests {
             #expect(rebuilt.status == 0 && rebuilt.output.contains("rebuilt"), "\(rebuilt)")
             frozen.signal(SIGCONT)
             try await system.waitUntilSettled(1000)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
         }
     }
 
@@ -187,7 +187,7 @@ struct RebuildTests {
             try await system.waitUntilSettled(110)
             for isRebuilt in [false, true] {
                 if isRebuilt { #expect(try await system.stats("rebuild").status == 0) }
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
                 #expect(try await system.redis("--scan", "--pattern", "*Invented*").isEmpty)
                 #expect(try await system.report(ReportQuery(destination: "Cali")).bookingsRejected == 4)
                 #expect(try await system.stats("verify").status == 0)
@@ -200,7 +200,7 @@ struct RebuildTests {
         try await TestSystem.with { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             let base = try await system.redis("HGET", "stats:control", "base")
             for process in system.replicas(of: "stats") { process.signal(SIGTERM) }
             for process in system.replicas(of: "stats") { await process.end() }
@@ -215,7 +215,7 @@ struct RebuildTests {
             try await eventually("the statistics are rebuilt") {
                 try await system.redis("HGET", "stats:control", "base") != base
             }
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             try await eventually("the old statistics are deleted") {
                 try await system.redis("--scan", "--pattern", "stats:\(base):*").isEmpty
             }

@@ -16,7 +16,7 @@ struct RestoreTests {
             try await TestSystem.with(servers: privateServers.servers) { system in
                 try await system.load("a", 300, isMixed: false)
                 try await system.waitUntilSettled(300)
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
                 // The copy has these bookings, but not their candies.
                 for process in system.replicas(of: "candy-accounting") { process.signal(SIGKILL) }
                 try await system.load("b", 300, isMixed: false)
@@ -30,7 +30,7 @@ struct RestoreTests {
                 try system.crash("candy-accounting")
                 try await system.load("c", 300, isMixed: false)
                 try await system.waitUntilSettled(900)
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
                 try await privateServers.act("kill", "redis")
                 try await run("/bin/rm", ["-r", data + "/appendonlydir"])
                 try await run("/bin/mv", [data + "/copy", data + "/appendonlydir"])
@@ -38,7 +38,7 @@ struct RestoreTests {
                 #expect(try await system.report().bookingsConfirmed < 900)
                 try await system.load("d", 100, isMixed: false)
                 try await system.waitUntilSettled(1000)
-                try await system.expectExactFigures()
+                try await system.expectExactStatistics()
                 // Either log message may appear, depending on which check detects the loss first.
                 let logged = system.replicas(of: "stats")[0].logged
                 #expect(
@@ -61,7 +61,7 @@ struct RestoreTests {
             try await Task.sleep(for: .seconds(2))
             try await system.load("b", 200, isMixed: false)
             try await system.waitUntilSettled(400)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             for process in system.replicas(of: "booking-intake") {
                 process.signal(SIGTERM)
                 await process.end()
@@ -75,7 +75,7 @@ struct RestoreTests {
             try system.start("booking-intake")
             try await system.load("c", 150, isMixed: false)
             try await system.waitUntilSettled(350)
-            try await system.expectExactFigures()
+            try await system.expectExactStatistics()
             #expect(try await system.stats("verify").status == 0)
         }
     }

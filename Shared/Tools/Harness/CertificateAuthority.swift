@@ -1,7 +1,7 @@
 import Foundation
 
 /// A certificate authority for tests, created with openssl.
-package struct Authority: Sendable {
+package struct CertificateAuthority: Sendable {
     /// The path of the authority's certificate, which clients must trust.
     package var certificate: String { folder + "/ca.pem" }
     private let folder: String
