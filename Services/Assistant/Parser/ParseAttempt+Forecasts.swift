@@ -1,7 +1,11 @@
 import CarameloContract
 
 /// Parses questions about forecasts, advice, recommendations and passengers' comments.
+///
+/// A parsing method sets `matchesTopic` if the question has its topic, and consumes the terms that its request accounts
+/// for. A question is understood only if no term remains.
 extension ParseAttempt {
+    /// Parses a question about future bookings or revenue.
     mutating func forecast() -> Request? {
         let today = question.today
         let isAhead = question.has(.next) || question.terms.contains { $0.period?.daysAhead != nil }
@@ -38,6 +42,7 @@ extension ParseAttempt {
         return .forecast(options)
     }
 
+    /// Parses a question about the number of candies to buy.
     mutating func candyStock() -> Request? {
         matchesTopic =
             question.has(.candies) && question.has(.shouldDo, .supply, .advice, .recommendation) && !question.isPast
@@ -47,6 +52,7 @@ extension ParseAttempt {
         return .candyStock
     }
 
+    /// Parses a question about which fares to raise or lower.
     mutating func fareAdvice() -> Request? {
         let isAdvice = question.has(.shouldDo, .recommendation) || (question.has(.supply) && !question.has(.user))
         let isAboutChange = question.has(.adjusting) || (question.has(.promotion) && !question.has(.amount, .price))
@@ -58,6 +64,7 @@ extension ParseAttempt {
         return .fareAdvice(consumePlaces())
     }
 
+    /// Parses a question about where to travel.
     mutating func recommendation() -> Request? {
         let isAboutPlaces = question.has(.destinations, .place)
         let asksWhereToTravel = isAboutPlaces && question.has(.shouldDo) && question.has(.travel)
@@ -71,6 +78,7 @@ extension ParseAttempt {
         return .recommendation(terms.first?.period?.elapsed(by: today))
     }
 
+    /// Parses a question about what passengers say in their comments.
     mutating func comments() -> Request? {
         let isAboutSomebody = !question.places.isEmpty || question.has(.people, .customers)
         // `I have a complaint` is not a question about comments.

@@ -1,7 +1,11 @@
 /// Parses questions about fares and destinations.
+///
+/// A parsing method sets `matchesTopic` if the question has its topic, and consumes the terms that its request accounts
+/// for. A question is understood only if no term remains.
 extension ParseAttempt {
     private static let maxTravellers = 1_000
 
+    /// Parses a question about a fare, a tax or a fee.
     mutating func price() -> Request? {
         matchesTopic = asksForPrice
         var price = Request.Price(places: [])
@@ -103,6 +107,7 @@ extension ParseAttempt {
         return pets
     }
 
+    /// Parses a question about the list of destinations.
     mutating func destinations() -> Request? {
         let isAboutPlaces = question.has(.destinations) || (question.has(.place) && question.has(.travel, .flight))
         let isAboutFares =

@@ -1,5 +1,9 @@
 /// Parses questions about a single customer, booking or flight.
+///
+/// A parsing method sets `matchesTopic` if the question has its topic, and consumes the terms that its request accounts
+/// for. A question is understood only if no term remains.
 extension ParseAttempt {
+    /// Parses a question about one customer.
     mutating func customer() -> Request? {
         guard let email = consume(limit: 1, where: { $0.email != nil }).first?.email else { return nil }
         // The reply to the customer query counts the bookings, but does not list them.
@@ -11,6 +15,7 @@ extension ParseAttempt {
         return .customer(email: email)
     }
 
+    /// Parses a question about one booking.
     mutating func booking() -> Request? {
         guard nounBeforeID?.has(.booking) ?? true, let id = consumeID() else { return nil }
         matchesTopic = (nounBeforeID ?? question.terms).has(.booking, .ticket)
@@ -21,6 +26,7 @@ extension ParseAttempt {
         return .booking(id: id)
     }
 
+    /// Parses a question about one flight.
     mutating func flight() -> Request? {
         guard nounBeforeID?.has(.flight) ?? true, let id = consumeID() else { return nil }
         matchesTopic = (nounBeforeID ?? question.terms).has(.flight, .seats, .departure, .full)

@@ -1,7 +1,11 @@
 import CarameloContract
 
 /// Parses questions about sales statistics.
+///
+/// A parsing method sets `matchesTopic` if the question has its topic, and consumes the terms that its request accounts
+/// for. A question is understood only if no term remains.
 extension ParseAttempt {
+    /// Parses a question about past sales.
     mutating func statistics() -> Request? {
         var statistics = Request.Statistics(measures: [], scope: consumeScope())
         statistics.view = consumeView(&statistics.scope)

@@ -73,7 +73,7 @@ public struct BookingOutcome: Event {
     public var tax: Int?
     /// The pet tax in minor units, 0 without a pet; nil for a rejection.
     public var petTax: Int?
-    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units; nil for a rejection.
+    /// The amount to pay, `baseFare − discount + tax + petTax`, in minor units; nil for a rejection.
     public var totalPrice: Int?
     /// The ISO 4217 code of the amounts' currency; nil for a rejection.
     public var currency: String?

@@ -60,7 +60,7 @@ public struct Quote: Codable, Sendable, Equatable {
     public let tax: Int
     /// The pet tax in minor units; 0 without a pet.
     public let petTax: Int
-    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units.
+    /// The amount to pay, `baseFare − discount + tax + petTax`, in minor units.
     public let totalPrice: Int
     /// The sum of ``tax`` and ``petTax``; nil in the replies of releases that lack this field.
     public let taxes: Int?

@@ -64,7 +64,7 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public let tax: Int
     /// The pet tax in minor units; negative in a refund, and 0 without a pet.
     public let petTax: Int
-    /// The total, `baseFare − discount - tax - petTax`, in minor units; negative in a refund.
+    /// The total, `baseFare − discount + tax + petTax`, in minor units; negative in a refund.
     public let totalPrice: Int
     /// The publisher that requested the booking; nil if release 0.1 has stored the booking.
     public var publisher: String?

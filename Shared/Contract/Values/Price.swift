@@ -96,7 +96,7 @@ public struct Price: Sendable, Equatable {
     public let tax: Int
     /// The additional tax for a pet; 0 without a pet.
     public let petTax: Int
-    /// The amount to pay: `baseFare − discount - tax - petTax`.
+    /// The amount to pay: `baseFare − discount + tax + petTax`.
     public let total: Int
 
     /// Creates a price from its components, and computes the total. The amounts are not validated.
@@ -144,7 +144,7 @@ public struct BookingPriced: Event {
     public let tax: Int
     /// The pet tax in minor units; 0 without a pet.
     public let petTax: Int
-    /// The amount to pay, `baseFare − discount - tax - petTax`, in minor units.
+    /// The amount to pay, `baseFare − discount + tax + petTax`, in minor units.
     public let totalPrice: Int
     /// The ISO 4217 code of the amounts' currency.
     public let currency: String

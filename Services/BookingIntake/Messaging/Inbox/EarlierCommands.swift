@@ -12,6 +12,8 @@ extension PostgresConnection {
     /// Queues a search for the commands about the passengers of a locked flight. A command that also names an undecided
     /// booking may wait indefinitely, and is left out unless it moves or frees seats.
     func lookUpCommands(aboutPassengersOf flight: String, before number: Int) -> QueuedStatement {
+        // The first part finds the commands about the passengers' bookings and groups. The WHERE clause removes a
+        // command that affects no seats if a booking that it names is pending or not stored.
         enqueue(
             """
             SELECT \(Subject.passengers(flight: flight).key)::text AS key, command FROM commands_about(ARRAY(
