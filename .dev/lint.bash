@@ -25,6 +25,7 @@ lint() {
     local status=0 file shell python
     swift format lint --strict --parallel --recursive "${SOURCES[@]}" || status=1
     has_no_mutex || status=1
+    has_no_retired_names || status=1
     # Sourced files are checked with the scripts that source them.
     mapfile -t shell < <(scripts_for '(ba)?sh')
     if grep -vE "$UNCHECKED_SHELL" <(shellcheck --external-sources --check-sourced --format=gcc \
@@ -45,6 +46,16 @@ lint() {
 has_no_mutex() {
     grep -rnw Mutex --include='*.swift' --exclude=Locked.swift --exclude-dir=.build Services Shared || return 0
     say "Error: use Locked instead of Mutex"
+    return 1
+}
+
+# Keeps private synonyms for the glossary's terms out of declarations. RetryLadder is a released public type.
+has_no_retired_names() {
+    local words='Asker|Checkup|Gatekeeper|Judge|Mend|News|Patience|Rung|Say|Takings|Truth|Turn|Visit|Witness'
+    local declaration='^[^/"]*\b(actor|case|class|enum|func|let|protocol|struct|var) '
+    grep -rnE "$declaration(${words,,}|\w*($words))s?([^a-z]|\$)" --include='*.swift' --exclude=RetryLadder.swift \
+        --exclude-dir=.build Services Shared || return 0
+    say "Error: use the terms of docs/glossary.md in these names"
     return 1
 }
 
