@@ -36,7 +36,7 @@ struct Bench: LongRun {
     @Option(
         help: ArgumentHelp(
             """
-            What to send, separated by commas: \(Kinds.names). By default day; with --raw plain; with --scaling \
+            What to send, separated by commas: \(Kinds.names). By default day; with --scaling \
             own, seat, change and cancellation.
             """, valueName: "list"),
         transform: Kinds.init(list:))
@@ -78,18 +78,11 @@ struct Bench: LongRun {
             "Also measure a search among 1,000 flights and among this many, a multiple of 1,000.", valueName: "count"))
     var flights: Int?
     @Option(
-        help: ArgumentHelp(
-            "Store this many bookings first, and measure a migration, a rebuild, a backup and more with them.",
-            valueName: "bookings"))
-    var stored = 0
-    @Option(
         name: .customLong("replicas"),
         help: ArgumentHelp(
             "The number of replicas of each service (default: 1); with --scaling of booking-intake (default: 4).",
             valueName: "replicas"))
     var chosenReplicas: Int?
-    @Flag(help: "Also measure the broker's limit: messages take the way of a plain request, but are not processed.")
-    var raw = false
     @Flag(
         help: """
             Measure instead what callers notice while a service or PostgreSQL is slow or down, at the first of --rates \
@@ -117,7 +110,7 @@ struct Bench: LongRun {
     var count: Int { chosenCount ?? (scaling ? 3_000 : 20_000) }
     var replicas: Int { chosenReplicas ?? (scaling ? 4 : 1) }
     /// The kinds whose throughput and latency are measured.
-    var latencyKinds: [LoadKind] { kinds?.list ?? [raw ? .plain : .day] }
+    var latencyKinds: [LoadKind] { kinds?.list ?? [.day] }
     /// The kinds whose throughput is measured: ``latencyKinds``, and with `--all-kinds` all other kinds.
     var throughputKinds: [LoadKind] {
         latencyKinds + LoadKind.allCases.filter { allKinds && !latencyKinds.contains($0) }
@@ -137,7 +130,6 @@ struct Bench: LongRun {
         try check("starts", starts, 0...100)
         try check("backlog", backlog ?? 10, 10...10_000_000)
         try check("mails", mails ?? 10, 10...100_000)
-        try check("stored", stored, 0...1_000_000_000)
         try check("replicas", replicas, 1...16)
         if let flights {
             try check("flights", flights, 2_000...1_000_000)
@@ -147,11 +139,10 @@ struct Bench: LongRun {
         }
         try validateScaling()
         let hasExtras = backlog != nil || mails != nil || flights != nil
-        let isPrivate = raw || why || hasExtras || stored > 0 || replicas > 1
+        let isPrivate = why || hasExtras || replicas > 1
         guard against == nil || !isPrivate else {
             throw ValidationError(
-                "--against only sends load: omit --raw, --why, --backlog, --mails, --flights, --stored and --replicas."
-            )
+                "--against only sends load: omit --why, --backlog, --mails, --flights and --replicas.")
         }
         guard against != nil || !yes else { throw ValidationError("--yes requires --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }

@@ -15,7 +15,7 @@ struct DeploymentRun: Sendable {
     let log: ProgressLog
 
     func run() async throws -> Results {
-        let session = try await Session("caramelo", amqpURL: amqpURL, log)
+        let session = try await Session(amqpURL: amqpURL, log: log)
         log.line("Booking under the name \(session.requests.prefix)")
         let result: Result<Results, any Error>
         do { result = .success(try await measure(session)) } catch { result = .failure(error) }
@@ -30,9 +30,9 @@ struct DeploymentRun: Sendable {
     }
 
     private func measure(_ session: Session) async throws -> Results {
-        var results = Results(.init(replicas: nil, stored: nil, deployment: amqpURL))
+        var results = Results(.init(replicas: nil, deployment: amqpURL))
         try await session.catalog.createDestinations()
-        try await LoadRun(options: options, log: log).run(session, raw: nil, into: &results)
+        try await LoadRun(options: options, log: log).run(session, into: &results)
         try await results.compare(with: [session])
         return results
     }

@@ -8,20 +8,16 @@ struct LoadRun: Sendable {
     let log: ProgressLog
 
     /// Alternates between the kinds of load, so that other work on the machine affects all kinds equally.
-    /// - Parameter raw: a session that measures the broker alone, for comparison.
-    func run(_ session: Session, raw: Session?, into results: inout Results) async throws {
-        func targets(_ kinds: [LoadKind]) -> [(Session, LoadKind)] {
-            (raw.map { [($0, .plain)] } ?? []) + kinds.map { (session, $0) }
-        }
+    func run(_ session: Session, into results: inout Results) async throws {
         log.line("Warming up")
-        for (session, kind) in targets(options.latencyKinds) {
+        for kind in options.latencyKinds {
             let measurement = try await session.measure(
                 kind, rate: nil, count: kind.outcomes(forOption: options.warmUp))
             if !measurement.isComplete { results.isWarmUpComplete = false }
         }
         for round in 0..<options.rounds {
-            for (session, kind) in targets(options.throughputKinds) {
-                log.line("Throughput of \(session.subject), round \(round + 1) of \(options.rounds): \(kind)")
+            for kind in options.throughputKinds {
+                log.line("Throughput, round \(round + 1) of \(options.rounds): \(kind)")
                 let count = kind.outcomes(forOption: options.count)
                 let measurement = try await session.measure(kind, rate: nil, count: count)
                 let searches = measurement.searches.map { ", with \(NumberFormat.count(Int($0.perSecond))) searches" }
@@ -30,10 +26,10 @@ struct LoadRun: Sendable {
             }
         }
         for option in options.rates.perSecond {
-            for (session, kind) in targets(options.latencyKinds) {
+            for kind in options.latencyKinds {
                 let rate = kind.outcomes(forOption: option)
                 let load = "\(NumberFormat.count(rate)) per second, for \(options.seconds) s"
-                log.line("Latency of \(session.subject) at \(load): \(kind)")
+                log.line("Latency at \(load): \(kind)")
                 let measurement = try await session.measure(kind, rate: Double(rate), count: rate * options.seconds)
                 if let outcome = measurement.outcome {
                     log.line("  p50 \(outcome.p50.milliseconds), p99 \(outcome.p99.milliseconds)")

@@ -28,8 +28,6 @@ struct Measurement: Codable, Sendable {
         let latency: Latency?
     }
 
-    /// `caramelo`, or `raw` for the broker alone.
-    let subject: String
     let kind: LoadKind
     /// Requests per second; nil if requests were sent as fast as the broker confirmed them.
     let rate: Double?
@@ -47,8 +45,7 @@ struct Measurement: Codable, Sendable {
     let searches: Searches?
     var parts: [Part] = []
 
-    init(_ subject: String, _ journal: RequestBatch.Journal) {
-        self.subject = subject
+    init(_ journal: RequestBatch.Journal) {
         kind = journal.script.kind
         rate = journal.schedule.rate
         sent = journal.confirmed.count
@@ -77,9 +74,6 @@ struct Measurement: Codable, Sendable {
         let areSearchesComplete = searches.map { $0.answers == $0.asked && $0.wrong == 0 } ?? true
         return confirmed == sent && outcomes == sent && answers == asked && rejected == 0 && areSearchesComplete
     }
-
-    /// The label in result tables: `raw`, or the kind.
-    var name: String { subject == "raw" ? subject : kind.rawValue }
 }
 
 extension Measurement.Searches {

@@ -11,8 +11,6 @@ struct Results: Codable, Sendable {
         let gigabytes: Int
         /// The replicas of each service; nil with `--against`, or if the number changes during the run.
         let replicas: Int?
-        /// The number of bookings stored before the run; nil with `--against`.
-        let stored: Int?
         /// The broker URL given with `--against`, without credentials.
         let deployment: String?
     }
@@ -27,8 +25,6 @@ struct Results: Codable, Sendable {
     var backlog: Backlog?
     var mails: [Mailing] = []
     var searches: [FlightSearch] = []
-    /// The maintenance tasks that `--stored` measures.
-    var chores: [Maintenance.Result] = []
     var startUps: [StartUp] = []
     var scaling: Scaling?
     /// The run's bookings according to the received outcomes, and according to the system's statistics. Both numbers
@@ -59,40 +55,36 @@ struct Results: Codable, Sendable {
     /// Whether every command was confirmed, has its correct outcomes, and has taken effect exactly once.
     var isComplete: Bool {
         isWarmUpComplete && (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
-            && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
+            && mails.allSatisfy(\.isComplete)
             && searches.allSatisfy { $0.wrong == 0 } && scaling?.isComplete != false
             && (booked, cancelled, seats) == (counted, countedCancelled, countedSeats)
     }
 
-    /// The median round of the measurements with this name; nil if there are none.
-    func median(of name: String) -> Measurement? {
-        let rounds = throughput.filter { $0.name == name }.sorted { $0.outcomesPerSecond < $1.outcomesPerSecond }
+    /// The median round of a kind; nil if its throughput was not measured.
+    func median(of kind: LoadKind) -> Measurement? {
+        let rounds = throughput.filter { $0.kind == kind }.sorted { $0.outcomesPerSecond < $1.outcomesPerSecond }
         return rounds.isEmpty ? nil : rounds[rounds.count / 2]
     }
 
-    /// The median throughput of `name` divided by the median throughput of `other`; nil unless both were measured.
-    func share(of name: String, in other: String) -> Double? {
-        guard let own = median(of: name), let base = median(of: other), base.outcomesPerSecond > 0 else { return nil }
+    /// The median throughput of `kind` divided by the median throughput of `other`; nil unless both were measured.
+    func share(of kind: LoadKind, in other: LoadKind) -> Double? {
+        guard let own = median(of: kind), let base = median(of: other), base.outcomesPerSecond > 0 else { return nil }
         return own.outcomesPerSecond / base.outcomesPerSecond
     }
 
-    /// The throughput as a fraction of the broker's limit. Only plain requests follow the same path as `raw`, so the
-    /// result is nil for other kinds.
-    func shareOfRaw(_ name: String) -> Double? { ["raw", "plain"].contains(name) ? share(of: name, in: "raw") : nil }
-
     /// The first kind that was measured, which the headline and the resource tables describe.
-    var mainKind: LoadKind? { (throughput + rates).first { $0.subject != "raw" }?.kind }
+    var mainKind: LoadKind? { (throughput + rates).first?.kind }
 }
 
 extension Results.Setup {
     /// Describes this machine.
-    init(replicas: Int?, stored: Int?, deployment: String?) {
+    init(replicas: Int?, deployment: String?) {
         let cpu = (try? String(contentsOfFile: "/proc/cpuinfo", encoding: .utf8))?.split(separator: "\n")
         let model = cpu?.first { $0.hasPrefix("model name") }?.split(separator: ":").last
         self.init(
             at: Date.now.formatted(.iso8601), processors: ProcessInfo.processInfo.activeProcessorCount,
             processor: model.map { $0.trimmingCharacters(in: .whitespaces) } ?? "unknown",
             gigabytes: Int((Double(ProcessInfo.processInfo.physicalMemory) / 1_073_741_824).rounded()),
-            replicas: replicas, stored: stored, deployment: deployment.map(withoutCredentials))
+            replicas: replicas, deployment: deployment.map(withoutCredentials))
     }
 }

@@ -7,19 +7,15 @@ import CarameloLocking
 
 /// A client of one measured system, which sends commands and records their outcomes.
 final class Session: Sendable {
-    /// Returns the parts of the system with their main processes; empty if the parts run elsewhere.
-    typealias Parts = @Sendable () -> [(name: String, processes: [Int32])]
-
     let requests: NumberedRequests
     let client: BookingClient
     let catalog: Catalog
     let log: ProgressLog
-    /// The name of the measured system: `caramelo`, or `raw` for the broker alone.
-    let subject: String
+    /// The system whose resources are measured; nil to measure no resources.
+    let testbed: Testbed?
     private let address: AMQPAddress
     private let shop: Listener.Source
     private let currentListener: Locked<Listener>
-    private let parts: Parts
     private let batches = Locked<[RequestBatch]>([])
 
     /// How long to wait without progress before giving up on the missing outcomes.
@@ -27,10 +23,7 @@ final class Session: Sendable {
 
     /// - Parameter hasDurableQueue: whether the shop receives its outcomes through a quorum queue, which remains in the
     ///   vhost after the session.
-    init(
-        _ subject: String, amqpURL: String, hasDurableQueue: Bool = false, _ log: ProgressLog,
-        parts: @escaping Parts = { [] }
-    ) async throws {
+    init(amqpURL: String, hasDurableQueue: Bool = false, testbed: Testbed? = nil, log: ProgressLog) async throws {
         let addresses = try AMQPAddress.list(amqpURL)
         let listener = try await Listener.start(at: addresses[0], to: .allPublishers)
         requests = NumberedRequests(prefix: "bench\(String(UInt32.random(in: .min ... .max), radix: 36))")
@@ -39,9 +32,8 @@ final class Session: Sendable {
         address = addresses[0]
         shop = .publisher(requests.prefix, isDurable: hasDurableQueue)
         currentListener = Locked(listener)
-        self.subject = subject
+        self.testbed = testbed
         self.log = log
-        self.parts = parts
     }
 
     private var listener: Listener { currentListener.withLock { $0 } }
@@ -50,14 +42,14 @@ final class Session: Sendable {
     /// the outcomes.
     func measure(_ kind: LoadKind = .plain, rate: Double?, count: Int) async throws -> Measurement {
         let batch = try await newBatch(kind, rate: rate, count: count)
-        var recorder = PartsRecorder(parts())
+        var recorder = PartsRecorder(testbed?.parts ?? [])
         let sending = Task { try await publish(batch) }
         try await waitForOutcomes(of: batch, sending) { recorder.sample() }
         if let reply = batch.journal.firstRefusal { log.line("  A hold was refused: \(reply.printable)") }
         if let reply = batch.journal.firstWrongSearch {
             log.line("  A search got a wrong reply: \(String(reply.prefix(500)).printable)")
         }
-        var measurement = Measurement(subject, batch.journal)
+        var measurement = Measurement(batch.journal)
         measurement.parts = recorder.parts(requests: count)
         return measurement
     }

@@ -7,9 +7,9 @@ final class Testbed: Sendable {
     private let replicas: Int
 
     /// Creates the vhost and the database, and starts no service.
-    init(replicas: Int, settings: [String: String] = [:]) async throws {
+    init(replicas: Int) async throws {
         // Override the short retry delays and the debug logging that tests use.
-        let environment = ["FAST_RETRY": "0", "LOG_LEVEL": "warning"].merging(settings) { $1 }
+        let environment = ["FAST_RETRY": "0", "LOG_LEVEL": "warning"]
         system = try await TestSystem(hasBrokerUsers: false, environment: environment)
         self.replicas = replicas
     }

@@ -42,21 +42,19 @@ struct BenchTests {
 
     @Test("measures its own services")
     func privateRun() async throws {
-        // This test needs private servers, because --stored restarts PostgreSQL and Redis.
+        // The run reads the CPU time and memory of the servers' processes, so it gets private servers.
         try await PrivateServers.with("bench") { own in
             let (results, page, progress) = try await bench(
-                "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200", "--stored",
-                "1000", "--raw", "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20", "--flights",
-                "11000",
+                "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200",
+                "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20", "--flights", "11000",
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
-            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 12))
             let kinds = [
-                "plain", "plain", "day", "own", "seat", "answered", "family", "change", "trip", "cancellation",
+                "day", "plain", "own", "seat", "answered", "family", "change", "trip", "cancellation",
                 "checkout", "rush", "browse",
             ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
+            #expect(throughput.map { $0["asked"] as? Int } == [240, 0, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
             #expect(results["counted_cancelled"] as? Int == 315)
             // 240 seats for day, 45 booked in preparation for day, 300 each for seat, answered, family, change, trip,
             // checkout and rush, and 6 for browse.
@@ -67,7 +65,7 @@ struct BenchTests {
             for measurement in throughput.dropLast() { checkTotals(measurement, sent: 300) }
             #expect(page.contains("Processor time per search"))
             for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 100) }
-            #expect(measurements(results, "rates").count == 2)
+            #expect(measurements(results, "rates").count == 1)
             let parts = throughput.last?["parts"] as? [[String: Any]] ?? []
             #expect(parts.count == 10 && parts.allSatisfy { ($0["megabytes_after"] as? Double ?? 0) > 0 })
             #expect(parts.first?["processes"] as? Int == 2 && parts.last?["processes"] as? Int == 1)
@@ -77,7 +75,7 @@ struct BenchTests {
             #expect(startUps.count == 6 && startUps.allSatisfy { ($0["milliseconds"] as? Double ?? 0) > 0 })
             let (booked, counted) = (results["booked"] as? Int ?? 0, results["counted"] as? Int)
             #expect(booked > 300 + 100 + 200 && counted == booked)
-            #expect(progress.contains("Latency of caramelo at 50 per second"))
+            #expect(progress.contains("Latency at 50 per second"))
             #expect(page.contains("<polyline") && page.contains("prefers-color-scheme: dark") && !page.contains("http"))
         }
     }
@@ -172,7 +170,7 @@ struct BenchTests {
             (["--count", "0"], "--count must be from"), (["--replicas", "17"], "--replicas must be from"),
             (["--rounds", "0", "--rates", "none", "--starts", "0"], "leave nothing to do"),
             (["--seconds", "0"], "--seconds must be from"), (["--backlog", "9"], "--backlog must be from"),
-            (["--against", "amqp://x", "--raw"], "--against only sends load"),
+            (["--against", "amqp://x", "--why"], "--against only sends load"),
             (["--against", "amqp://x", "--mails", "10"], "--against only sends load"),
             (["--kinds", "day,night"], "'night' is not a kind"), (["--kinds", "day,day"], "named twice"),
             (["--mails", "9"], "--mails must be from"), (["--why", "--kinds", "day"], "--why sends plain requests"),

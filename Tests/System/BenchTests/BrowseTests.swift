@@ -61,7 +61,7 @@ struct BrowseTests {
             publisher.record(reply(to: $0, matches(of: $0, in: timetable)))
         }
         #expect(started.compactMap(\.self) == [1] && started[49] == 1)
-        let searches = try #require(caramelo_bench.Measurement("caramelo", batch.journal).searches)
+        let searches = try #require(caramelo_bench.Measurement(batch.journal).searches)
         #expect(searches.asked == 100 && searches.answers == 99 && searches.wrong == 0)
     }
 
@@ -78,7 +78,7 @@ struct BrowseTests {
                 batch.recordOutcome(index, isCorrect: true)
                 batch.recordReply(index, isCorrect: true)
             }
-            return caramelo_bench.Measurement("caramelo", batch.journal).isComplete
+            return caramelo_bench.Measurement(batch.journal).isComplete
         }
         #expect(try isComplete(lastReply: matches(of: 99, in: timetable)))
         #expect(try !isComplete(lastReply: []))

@@ -33,7 +33,7 @@ struct CheckoutTests {
         }
         #expect(!batch.isFinished)
         batch.recordRefusedHold("too_many_holds")
-        let result = caramelo_bench.Measurement("caramelo", batch.journal)
+        let result = caramelo_bench.Measurement(batch.journal)
         #expect(batch.isFinished && !result.isComplete)
         #expect(result.outcomesPerSecond == 1 / result.seconds)
     }

@@ -24,7 +24,7 @@ struct RequestBatchTests {
         batch.recordOutcome(1, isCorrect: false)
         let journal = batch.journal
         #expect(journal.counts.arrived == 2 && journal.duplicates == 1 && journal.rejected == 1)
-        let measurement = Measurement("caramelo", journal)
+        let measurement = Measurement(journal)
         #expect(!measurement.isComplete && measurement.sent == 2 && measurement.outcomes == 2)
     }
 
@@ -35,9 +35,9 @@ struct RequestBatchTests {
         for index in 0..<20 { batch.recordOutcome(index, isCorrect: true) }
         for step in batch.script.steps.dropFirst() { batch.recordReply(step.indices.lowerBound, isCorrect: true) }
         batch.recordReply(1, isCorrect: true)
-        #expect(!batch.isFinished && !Measurement("caramelo", batch.journal).isComplete)
+        #expect(!batch.isFinished && !Measurement(batch.journal).isComplete)
         batch.recordReply(0, isCorrect: true)
-        #expect(batch.isFinished && Measurement("caramelo", batch.journal).isComplete)
+        #expect(batch.isFinished && Measurement(batch.journal).isComplete)
         var tally = Tally()
         tally.add(batch.journal)
         #expect(tally == Tally(bookings: 17, cancellations: 1, seats: 16))

@@ -108,8 +108,7 @@ struct ScriptMessages: Sendable {
         guard let number = requests.number(in: event.body) else { return nil }
         guard event.type == RoutingKey.bookingChanged || event.type == RoutingKey.bookingCancelled else {
             guard let index = script.index(ofBooking: number) else { return nil }
-            // With `--raw` the messages have no type.
-            return (index, event.type == nil || event.type == RoutingKey.bookingConfirmed)
+            return (index, event.type == RoutingKey.bookingConfirmed)
         }
         guard let index = script.index(ofAmendment: number) else { return nil }
         let step = script.step(at: index)

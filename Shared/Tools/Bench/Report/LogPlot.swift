@@ -14,7 +14,6 @@ struct LogPlot {
         let name: String
         /// The CSS variable that holds its colour.
         let colour: String
-        var isDashed = false
         /// The horizontal positions (0 to 1) and the milliseconds.
         let points: [(x: Double, milliseconds: Double)]
     }
@@ -47,7 +46,7 @@ struct LogPlot {
     @HTMLBuilder var html: HTML {
         tag("ul", ["class": "legend"]) {
             for line in lines {
-                tag("li", ["class": line.isDashed ? "dashed" : "solid", "style": Self.colourStyle(line)]) { line.name }
+                tag("li", ["style": Self.colourStyle(line)]) { line.name }
             }
         }
         tag("div", ["class": "wide", "role": "region", "aria-label": title, "tabindex": "0"]) {
@@ -87,8 +86,7 @@ struct LogPlot {
 
     private func polyline(_ line: Line) -> HTML {
         let points = SVG.points(line.points.map { (x: x($0.x), y: y($0.milliseconds)) })
-        let classes = line.isDashed ? "rate dashed" : "rate"
-        return tag("polyline", ["class": classes, "style": Self.colourStyle(line), "points": points]) {}
+        return tag("polyline", ["class": "rate", "style": Self.colourStyle(line), "points": points]) {}
     }
 
     private static func colourStyle(_ line: Line) -> String { "--colour: var(--\(line.colour))" }
@@ -98,8 +96,7 @@ struct LogPlot {
         :root { --first: #0b5cad; --second: #d2600a; --third: #7a4fc2; --fourth: #0b7f77; --fifth: #b0308f; }
         @media (prefers-color-scheme: dark) {
           :root { --first: #6bb1ff; --second: #ffa04d; --third: #b79bff; --fourth: #45cfc4; --fifth: #ee85d3; } }
-        .rate { stroke-width: 2; } .dashed { stroke-dasharray: 6 5; } .shade { fill: var(--bad-shade); }
-        .legend li.dashed::before { background: repeating-linear-gradient(90deg, var(--colour) 0 .25rem, transparent .25rem .4rem); }
+        .rate { stroke-width: 2; } .shade { fill: var(--bad-shade); }
         """
     /// The colours in ``style``.
     static let colours = ["first", "second", "third", "fourth", "fifth"]

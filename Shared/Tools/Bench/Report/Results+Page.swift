@@ -40,14 +40,13 @@ extension Results {
     private var headline: String {
         if let scaling { return scaling.headline }
         guard let kind = mainKind else { return "A benchmark" }
-        guard let own = median(of: kind.rawValue) else {
-            let slowest = rates.last { $0.name == kind.rawValue }
+        guard let own = median(of: kind) else {
+            let slowest = rates.last { $0.kind == kind }
             guard let slowest, let rate = slowest.rate, let outcome = slowest.outcome else { return "A benchmark" }
             return "At \(NumberFormat.count(Int(rate))) \(kind.outcomes) per second: p99 \(outcome.p99.milliseconds)"
         }
-        let share = shareOfRaw(own.name).map { ", \($0.decimals(2)) of the broker's limit" } ?? ""
         let rate = NumberFormat.count(Int(own.outcomesPerSecond))
-        guard let searches = own.searches else { return "\(rate) \(kind.outcomes) per second\(share)" }
+        guard let searches = own.searches else { return "\(rate) \(kind.outcomes) per second" }
         return "\(NumberFormat.count(Int(searches.perSecond))) searches and \(rate) checkouts per second"
     }
 
@@ -56,13 +55,10 @@ extension Results {
         if measured.isEmpty { return HTML() }
         // The horizontal axis counts the nines of a percentile: 90 % is 1, 99 % is 2, and so on.
         let nines = max(2, log10(Double(measured.map(\.sent).max() ?? 100)))
-        let own = measured.filter { $0.subject != "raw" }
-        let lines = measured.map { measurement in
-            // The `raw` curve uses the same colour as the plain requests at the same rate.
-            let index = own.lastIndex { $0.rate == measurement.rate && $0.kind == measurement.kind } ?? 0
-            return LogPlot.Line(
-                name: "\(measurement.name), \(NumberFormat.count(Int(measurement.rate ?? 0))) per second",
-                colour: LogPlot.colours[index % LogPlot.colours.count], isDashed: measurement.subject == "raw",
+        let lines = measured.enumerated().map { index, measurement -> LogPlot.Line in
+            LogPlot.Line(
+                name: "\(measurement.kind), \(NumberFormat.count(Int(measurement.rate ?? 0))) per second",
+                colour: LogPlot.colours[index % LogPlot.colours.count],
                 points: (measurement.outcome?.curve ?? []).map { point in
                     let distance = max(1 - point.percentile / 100, pow(10, -nines))
                     return (-log10(distance) / nines, point.milliseconds)
@@ -90,7 +86,6 @@ extension Results.Setup {
         let location =
             deployment ?? "\(processors) processors (\(processor)), \(gigabytes) GB, servers on the same machine"
         let replicas = replicas.map { ", \($0) of each service" } ?? ""
-        let stored = stored.map { $0 > 0 ? ", \(NumberFormat.count($0)) bookings stored before" : "" } ?? ""
-        return "\(location)\(replicas)\(stored), \(at)"
+        return "\(location)\(replicas), \(at)"
     }
 }

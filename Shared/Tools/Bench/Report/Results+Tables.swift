@@ -6,23 +6,23 @@ extension Results {
     var tables: [ResultTable] {
         [
             throughputTable, latencyTable, browseTable, searchTable, partsTable, costTable, searchCostTable, mailTable,
-            backlogTable, maintenanceTable, startUpTable,
+            backlogTable, startUpTable,
         ] + (scaling?.tables ?? [])
     }
 
     private var throughputTable: ResultTable {
-        let rows = (["raw"] + LoadKind.allCases.map(\.rawValue)).compactMap(median).map { median -> [String] in
-            let rounds = throughput.filter { $0.name == median.name }
-            let shares =
-                [shareOfRaw(median.name)] + [LoadKind.own, .answered].map { share(of: median.name, in: $0.rawValue) }
-            return [median.name, NumberFormat.count(median.sent), NumberFormat.count(Int(median.outcomesPerSecond))]
+        let rows = LoadKind.allCases.compactMap { median(of: $0) }.map { median -> [String] in
+            let kind = median.kind
+            let rounds = throughput.filter { $0.kind == kind }
+            let shares = [LoadKind.own, .answered].map { share(of: kind, in: $0) }
+            return [kind.rawValue, NumberFormat.count(median.sent), NumberFormat.count(Int(median.outcomesPerSecond))]
                 + shares.map { $0?.decimals(2) ?? "–" }
                 + [rounds.map { NumberFormat.count(Int($0.outcomesPerSecond)) }.joined(separator: " ")]
         }
         return ResultTable(
             "Throughput",
             "as fast as the broker confirms, with \(Publisher.window) unconfirmed requests; the median round",
-            headings: ["Kind", "Outcomes", "Outcomes/s", "Of raw", "Of own", "Of answered", "Rounds"], rows: rows)
+            headings: ["Kind", "Outcomes", "Outcomes/s", "Of own", "Of answered", "Rounds"], rows: rows)
     }
 
     private var latencyTable: ResultTable {
@@ -38,7 +38,7 @@ extension Results {
                 let times = [
                     confirm.p50, confirm.p99, outcome.p50, outcome.p90, outcome.p99, outcome.p999, outcome.max,
                 ]
-                return [measurement.name, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
+                return [measurement.kind.rawValue, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
             })
     }
 
@@ -56,14 +56,14 @@ extension Results {
 
     /// Returns a kind's measurement at each fixed rate, followed by its median round at full load.
     func loads(of kind: LoadKind) -> [Measurement] {
-        rates.filter { $0.name == kind.rawValue } + [median(of: kind.rawValue)].compactMap(\.self)
+        rates.filter { $0.kind == kind } + [median(of: kind)].compactMap(\.self)
     }
 
     private var loads: [Measurement] { mainKind.map(loads(of:)) ?? [] }
 
     private var partsTable: ResultTable {
         Self.table(
-            of: loads.last?.parts ?? [], "Resources of \(loads.last?.name ?? "")",
+            of: loads.last?.parts ?? [], "Resources of \(mainKind?.rawValue ?? "")",
             "processor time per outcome, and memory of the largest process (RssAnon)")
     }
 
@@ -76,7 +76,7 @@ extension Results {
         }
         let headings = loads.map { load in load.rate.map { "\(NumberFormat.count(Int($0)))/s" } ?? "Full load" }
         return ResultTable(
-            "Processor time by load", "milliseconds per outcome of \(loads.last?.name ?? ""); memory with any kind",
+            "Processor time by load", "milliseconds per outcome of \(mainKind?.rawValue ?? ""); memory with any kind",
             headings: ["Part"] + headings + ["Most MB"], rows: rows)
     }
 
@@ -100,18 +100,6 @@ extension Results {
             \(backlog.secondsToFirst.decimals(1)) s, the last after \(backlog.seconds.decimals(1)) s; by tenths \(rateList) per \
             second, so the last tenth had \(backlog.evenness.decimals(2)) times the pace of the first
             """)
-    }
-
-    private var maintenanceTable: ResultTable {
-        ResultTable(
-            "With \(NumberFormat.count(setup.stored ?? 0)) bookings stored", "at \(Maintenance.rate) bookings a second",
-            headings: ["Work", "Seconds", "Longest outcome ms", "Longest lock ms"],
-            rows: chores.map {
-                [
-                    $0.name, $0.seconds.decimals(2), $0.longestOutcomeMilliseconds.decimals(0),
-                    "\($0.longestLockMilliseconds)",
-                ]
-            })
     }
 
     private var startUpTable: ResultTable {

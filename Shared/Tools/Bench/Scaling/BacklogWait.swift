@@ -50,6 +50,6 @@ struct BacklogWait: Codable, Sendable {
         let due = samples.arrived.indices.count { samples.schedule.due($0) <= journal.lastArrival }
         // A very small backlog may be gone before the first command is due.
         wait = Latency(nanoseconds: samples.waits(until: samples.arrived, of: 0..<max(due, 1)))
-        isComplete = [journal, samples].allSatisfy { Measurement("caramelo", $0).isComplete }
+        isComplete = [journal, samples].allSatisfy { Measurement($0).isComplete }
     }
 }

@@ -19,9 +19,8 @@ extension Bench {
         let defaults = try Self.parse([])
         let others = [
             ("--against", against != nil), ("--all-kinds", allKinds), ("--flights", flights != nil),
-            ("--mails", mails != nil), ("--rates", rates.perSecond != defaults.rates.perSecond), ("--raw", raw),
-            ("--rounds", rounds != defaults.rounds), ("--starts", starts != defaults.starts), ("--stored", stored > 0),
-            ("--why", why),
+            ("--mails", mails != nil), ("--rates", rates.perSecond != defaults.rates.perSecond),
+            ("--rounds", rounds != defaults.rounds), ("--starts", starts != defaults.starts), ("--why", why),
         ]
         if let (name, _) = others.first(where: \.1) { throw ValidationError("--scaling does not take \(name).") }
     }

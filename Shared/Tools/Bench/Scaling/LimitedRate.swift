@@ -28,6 +28,6 @@ struct LimitedRate: Codable, Sendable {
         seconds = max(Double(period.times.upperBound - period.times.lowerBound), 1) / 1e9
         outcomesPerSecond = Double(measured) / seconds
         utilization = period.processorSeconds / (seconds * coresPerReplica * Double(replicas))
-        isComplete = journals.allSatisfy { Measurement("caramelo", $0).isComplete }
+        isComplete = journals.allSatisfy { Measurement($0).isComplete }
     }
 }

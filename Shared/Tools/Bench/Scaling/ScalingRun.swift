@@ -28,7 +28,7 @@ struct ScalingRun: Sendable {
         try await testbed.system.ready()
         var sessions: [Session] = []
         for _ in 0..<Self.publishers {
-            let session = try await Session("caramelo", amqpURL: testbed.system.amqpURL, log)
+            let session = try await Session(amqpURL: testbed.system.amqpURL, log: log)
             try await session.catalog.createDestinations()
             sessions.append(session)
         }
@@ -44,7 +44,7 @@ struct ScalingRun: Sendable {
                     delaying: sessions[1],
                     testbed))
         }
-        var results = Results(.init(replicas: nil, stored: 0, deployment: nil))
+        var results = Results(.init(replicas: nil, deployment: nil))
         results.scaling = scaling
         try await results.compare(with: sessions)
         for session in sessions { await session.close() }

@@ -22,12 +22,12 @@ struct WhyRun: Sendable {
     private func run(on testbed: Testbed) async throws -> WhyResults {
         try testbed.start()
         try await testbed.system.ready()
-        let session = try await Session("caramelo", amqpURL: testbed.system.amqpURL, log)
+        let session = try await Session(amqpURL: testbed.system.amqpURL, log: log)
         try await session.catalog.createDestinations()
         log.line("Warming up")
         _ = try await session.measure(rate: nil, count: 500)
         var results = WhyResults(
-            setup: .init(replicas: 1, stored: 0, deployment: nil), rate: rate, seconds: seconds, scenes: [])
+            setup: .init(replicas: 1, deployment: nil), rate: rate, seconds: seconds, scenes: [])
         for disturbance in Disturbance.allCases {
             log.line("\(rate) requests per second for \(seconds) s; in the middle half \(disturbance.rawValue)")
             results.scenes.append(try await measure(disturbance, testbed, session))
