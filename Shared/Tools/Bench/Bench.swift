@@ -58,7 +58,7 @@ struct Bench: LongRun {
     var rates = Rates(perSecond: [100, 500, 1_000])
     @Option(
         help:
-            "The duration of each rate and of each disturbance with --why; with --scaling the longest time under the CPU limit."
+            "The duration of each rate and of each scenario with --why; with --scaling the longest time under the CPU limit."
     )
     var seconds = 20
     @Option(help: "The number of starts of each service while messages wait for it; 0 leaves them out.")
@@ -85,7 +85,7 @@ struct Bench: LongRun {
     var chosenReplicas: Int?
     @Flag(
         help: """
-            Measure instead what callers notice while a service or PostgreSQL is slow or down, at the first of --rates \
+            Measure instead the latency while a service or PostgreSQL is slow or down, at the first of --rates \
             (docs/integrating/why-messages.md).
             """)
     var why = false
@@ -162,11 +162,11 @@ struct Bench: LongRun {
         if let against, !yes { try requireConfirmation(against) }
         let log = ProgressLog(to: json ? .error : .standard)
         if why {
-            let disturbances = try await finish(log) {
-                try await WhyRun(rate: rates.perSecond[0], seconds: seconds, log: log).run()
+            let faults = try await finish(log) {
+                try await FaultRun(rate: rates.perSecond[0], seconds: seconds, log: log).run()
             }
-            try writeReport(disturbances, "why", page: disturbances.page, log) { disturbances.write(to: .standard) }
-            guard disturbances.isComplete else { throw ExitCode(1) }
+            try writeReport(faults, "why", page: faults.page, log) { faults.write(to: .standard) }
+            guard faults.isComplete else { throw ExitCode(1) }
             return
         }
         let results = try await finish(log) {

@@ -75,8 +75,8 @@ struct RequestBatchTests {
         #expect(!Backlog(journal, startedAt: start, []).isComplete)
     }
 
-    @Test("a disturbance shows how long callers waited")
-    func disturbance() {
+    @Test("a fault scenario reports the latency of the requests that were due during the fault")
+    func faultScenario() {
         let batch = RequestBatch(Script(.plain, first: 0, count: 400), rate: 100)
         var journal = batch.journal
         let start = journal.schedule.start
@@ -87,12 +87,12 @@ struct RequestBatchTests {
             journal.arrived[index] = (100..<300).contains(index) ? start + 4_500_000_000 : due + 5_000_000
             journal.counts.arrived += 1
         }
-        let result = DisturbanceResult(
-            .pricingStopped, journal, trouble: start + 1_000_000_000...start + 3_000_000_000)
-        #expect(result.troubled.confirm.count == 200 && abs(result.troubled.confirm.max - 2) < 0.01)
-        #expect(abs(result.troubled.outcome.max - 3_500) < 5)
-        #expect(abs(result.troubled.givenUpAfter2 - 0.75) < 0.01 && result.troubled.givenUpAfter30 == 0)
+        let result = ScenarioResult(
+            .pricingStopped, journal, fault: start + 1_000_000_000...start + 3_000_000_000)
+        #expect(result.affected.confirm.count == 200 && abs(result.affected.confirm.max - 2) < 0.01)
+        #expect(abs(result.affected.outcome.max - 3_500) < 5)
+        #expect(abs(result.affected.slowerThan2Seconds - 0.75) < 0.01 && result.affected.slowerThan30Seconds == 0)
         #expect(abs(result.secondsToCatchUp - 1.5) < 0.001)
-        #expect(result.moments.count == 16)
+        #expect(result.intervals.count == 16)
     }
 }

@@ -1,9 +1,9 @@
 import CarameloHarness
 import Foundation
 
-/// A failure behind the broker. The raw values stand in `why.json`.
-enum Disturbance: String, CaseIterable, Codable, Sendable {
-    case allWell = "all is well"
+/// A fault of the services or PostgreSQL, during which the broker keeps running. The raw values appear in `why.json`.
+enum FaultScenario: String, CaseIterable, Codable, Sendable {
+    case baseline = "all is well"
     case pricingSlow = "pricing works a tenth of the time"
     case pricingStopped = "pricing is stopped"
     case databasePaused = "PostgreSQL hangs"
@@ -11,10 +11,10 @@ enum Disturbance: String, CaseIterable, Codable, Sendable {
     case notifierStopped = "the notifier is stopped"
     case allStopped = "all services are stopped"
 
-    /// Causes the failure, and repairs it at `end`.
-    func cause(on testbed: Testbed, until end: ContinuousClock.Instant) async throws {
+    /// Injects the fault, and removes it at `end`.
+    func inject(on testbed: Testbed, until end: ContinuousClock.Instant) async throws {
         switch self {
-        case .allWell: try await sleep(until: end)
+        case .baseline: try await sleep(until: end)
         case .pricingSlow:
             while ContinuousClock.now < end {
                 Self.signal(SIGSTOP, "pricing", on: testbed)
