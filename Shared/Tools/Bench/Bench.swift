@@ -17,10 +17,13 @@ struct Bench: LongRun {
             as fast as the broker confirms them, then commands at the given --rates. Finally it measures how fast each service \
             starts while messages wait for it.
 
-            By default it sends a shop's day: seats on flights, families, changes and cancellations, all of them answered \
-            (docs/internals/benchmark.md). Counts and rates are in outcomes: one for each passenger who is booked, changed or \
-            cancelled. The exception is the kind browse, which sends 50 searches before each checkout: for browse, --count \
-            and --rates are in searches, rounded up to a multiple of 50.
+            By default it sends the kind sale: a new customer holds seats on two flights and books an adult and a \
+            child on both, and notifier sends two mails to a local server. All other kinds run without mail \
+            (docs/internals/benchmark.md).
+
+            Counts and rates are in outcomes: one for each passenger who is booked, changed or cancelled on one \
+            flight. For sale, --count and --rates are rounded up to whole sales of four outcomes. For browse, which \
+            sends 50 searches before each checkout, they are in searches, rounded up to a multiple of 50.
 
             All commands are persistent and published with confirms, and their queues are quorum queues. Latency is the time from \
             when a request was due, even if it could not be sent then, until its outcome arrived (HdrHistogram, three digits).
@@ -29,19 +32,19 @@ struct Bench: LongRun {
             measures how long one publisher waits behind another publisher's backlog. Only --kinds, --count, --seconds, \
             --backlog, --replicas and --cores change that measurement.
 
-            Exit status: 0 done, 1 some commands or searches lack their right result or are not counted, 2 wrong usage, 3 the run \
+            Exit status: 0 done, 1 an outcome, reply, mail or count is missing or wrong, 2 wrong usage, 3 the run \
             itself failed.
             """)
 
     @Option(
         help: ArgumentHelp(
             """
-            What to send, separated by commas: \(Kinds.names). By default day; with --scaling \
-            own, seat, change and cancellation.
+            What to send, separated by commas: \(Kinds.names). By default sale; with --against day; with \
+            --scaling own, seat, change and cancellation.
             """, valueName: "list"),
         transform: Kinds.init(list:))
     var kinds: Kinds?
-    @Flag(help: "Also measure the throughput of every other kind.")
+    @Flag(help: "Also measure the throughput of every other kind (with --against, except sale).")
     var allKinds = false
     @Option(
         name: .customLong("count"),
@@ -57,9 +60,10 @@ struct Bench: LongRun {
         transform: Rates.init(list:))
     var rates = Rates(perSecond: [100, 500, 1_000])
     @Option(
-        help:
-            "The duration of each rate and of each scenario with --why; with --scaling the longest time under the CPU limit."
-    )
+        help: """
+            The duration of each rate and of each scenario with --why; with --scaling the longest time under the CPU \
+            limit.
+            """)
     var seconds = 20
     @Option(help: "The number of starts of each service while messages wait for it; 0 leaves them out.")
     var starts = 3
@@ -110,10 +114,11 @@ struct Bench: LongRun {
     var count: Int { chosenCount ?? (scaling ? 3_000 : 20_000) }
     var replicas: Int { chosenReplicas ?? (scaling ? 4 : 1) }
     /// The kinds whose throughput and latency are measured.
-    var latencyKinds: [LoadKind] { kinds?.list ?? [.day] }
+    var latencyKinds: [LoadKind] { kinds?.list ?? [against == nil ? .sale : .day] }
     /// The kinds whose throughput is measured: ``latencyKinds``, and with `--all-kinds` all other kinds.
     var throughputKinds: [LoadKind] {
-        latencyKinds + LoadKind.allCases.filter { allKinds && !latencyKinds.contains($0) }
+        let available = LoadKind.allCases.filter { against == nil || $0 != .sale }
+        return latencyKinds + available.filter { allKinds && !latencyKinds.contains($0) }
     }
     /// The size of the unmeasured warm-up for each of ``latencyKinds``, in the same unit as `--count`.
     var warmUp: Int { min(count, 1_000) }
@@ -143,6 +148,10 @@ struct Bench: LongRun {
         guard against == nil || !isPrivate else {
             throw ValidationError(
                 "--against only sends load: omit --why, --backlog, --mails, --flights and --replicas.")
+        }
+        guard against == nil || !latencyKinds.contains(.sale) else {
+            throw ValidationError(
+                "--against cannot see mails, and each sale would register a new customer: leave sale out of --kinds.")
         }
         guard against != nil || !yes else { throw ValidationError("--yes requires --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }

@@ -21,7 +21,9 @@ struct LoadRun: Sendable {
                 let count = kind.outcomes(forOption: options.count)
                 let measurement = try await session.measure(kind, rate: nil, count: count)
                 let searches = measurement.searches.map { ", with \(NumberFormat.count(Int($0.perSecond))) searches" }
-                log.line("  \(NumberFormat.count(Int(measurement.outcomesPerSecond))) per second\(searches ?? "")")
+                let sales = measurement.sales.map { ", in \($0.perSecond.decimals(1)) sales" }
+                let detail = searches ?? sales ?? ""
+                log.line("  \(NumberFormat.count(Int(measurement.outcomesPerSecond))) per second\(detail)")
                 results.throughput.append(measurement)
             }
         }

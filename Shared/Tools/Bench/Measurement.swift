@@ -34,7 +34,7 @@ struct Measurement: Codable, Sendable {
     let sent, confirmed, outcomes, duplicates, rejected: Int
     /// The number of commands that expect a reply, and the number that received a reply.
     let asked, answers: Int
-    /// The time from when the first request was due until the last outcome or reply arrived.
+    /// The time from when the first request was due until the last outcome, reply or mail arrived.
     let seconds: Double
     let outcomesPerSecond: Double
     /// The time from when a request was due until the broker confirmed it; nil without a rate.
@@ -43,6 +43,8 @@ struct Measurement: Codable, Sendable {
     let outcome: Latency?
     /// Nil if the kind has no searches.
     let searches: Searches?
+    /// Nil unless the kind is `sale`.
+    let sales: Sales?
     var parts: [Part] = []
 
     init(_ journal: RequestBatch.Journal) {
@@ -59,6 +61,7 @@ struct Measurement: Codable, Sendable {
         seconds = Double(max(journal.lastArrival, start) - start) / 1e9
         outcomesPerSecond = seconds > 0 ? Double(journal.correctOutcomes) / seconds : 0
         searches = kind.searches > 0 ? Searches(journal, seconds: seconds) : nil
+        sales = kind == .sale ? Sales(journal, outcomesPerSecond: outcomesPerSecond) : nil
         guard rate != nil else {
             confirm = nil
             outcome = nil
@@ -68,11 +71,13 @@ struct Measurement: Codable, Sendable {
         outcome = Latency(nanoseconds: journal.waits(until: journal.arrived))
     }
 
-    /// Whether every command was confirmed and has its correct outcomes and reply, and every search has a correct
-    /// reply.
+    /// Whether every command was confirmed and has its correct outcomes and reply, every search has a correct reply,
+    /// and every sale has exactly its mails.
     var isComplete: Bool {
         let areSearchesComplete = searches.map { $0.answers == $0.asked && $0.wrong == 0 } ?? true
-        return confirmed == sent && outcomes == sent && answers == asked && rejected == 0 && areSearchesComplete
+        let areMailsComplete = sales.map { $0.wrong == 0 } ?? true
+        let areCommandsComplete = confirmed == sent && outcomes == sent && answers == asked && rejected == 0
+        return areCommandsComplete && areSearchesComplete && areMailsComplete
     }
 }
 

@@ -11,8 +11,8 @@ final class Session: Sendable {
     let client: BookingClient
     let catalog: Catalog
     let log: ProgressLog
-    /// The system whose resources are measured; nil to measure no resources.
-    let testbed: Testbed?
+    /// The system whose resources and mails are measured; nil to measure neither.
+    private let testbed: Testbed?
     private let address: AMQPAddress
     private let shop: Listener.Source
     private let currentListener: Locked<Listener>
@@ -42,15 +42,26 @@ final class Session: Sendable {
     /// the outcomes.
     func measure(_ kind: LoadKind = .plain, rate: Double?, count: Int) async throws -> Measurement {
         let batch = try await newBatch(kind, rate: rate, count: count)
+        if kind.mails > 0, let testbed { return try await measureWithMails(batch, on: testbed) }
+        return try await measure(batch, settlingFor: .zero)
+    }
+
+    /// Publishes a batch, and waits for its results.
+    /// - Parameter settlingTime: how long to keep recording resources and duplicates after the last result.
+    func measure(_ batch: RequestBatch, settlingFor settlingTime: Duration) async throws -> Measurement {
         var recorder = PartsRecorder(testbed?.parts ?? [])
         let sending = Task { try await publish(batch) }
         try await waitForOutcomes(of: batch, sending) { recorder.sample() }
+        try await Task.sleep(for: settlingTime)
         if let reply = batch.journal.firstRefusal { log.line("  A hold was refused: \(reply.printable)") }
         if let reply = batch.journal.firstWrongSearch {
             log.line("  A search got a wrong reply: \(String(reply.prefix(500)).printable)")
         }
         var measurement = Measurement(batch.journal)
-        measurement.parts = recorder.parts(requests: count)
+        if let sales = measurement.sales, sales.wrong > 0 {
+            log.line("  \(sales.wrong) of \(sales.count) sales did not get exactly \(measurement.kind.mails) mails")
+        }
+        measurement.parts = recorder.parts(requests: batch.script.count)
         return measurement
     }
 
@@ -90,7 +101,7 @@ final class Session: Sendable {
         }
     }
 
-    /// Waits until every outcome and reply has arrived, or until the batch has made no progress for ``stallTimeout``.
+    /// Waits until the batch is finished, or has made no progress for ``stallTimeout``.
     /// - Parameters:
     ///   - sending: the task that is still publishing the batch.
     ///   - everySecond: a closure that is called about once per second.
@@ -114,7 +125,8 @@ final class Session: Sendable {
                 if ticks.isMultiple(of: 20) { everySecond() }
                 if ticks.isMultiple(of: 100) {
                     let part = "\(NumberFormat.count(counts.confirmed)) of \(NumberFormat.count(batch.script.count))"
-                    log.line("  \(part) confirmed, \(NumberFormat.count(counts.arrived)) outcomes")
+                    let mails = batch.script.kind.mails > 0 ? ", \(NumberFormat.count(counts.mails)) mails" : ""
+                    log.line("  \(part) confirmed, \(NumberFormat.count(counts.arrived)) outcomes\(mails)")
                 }
             }
         } catch {

@@ -3,6 +3,9 @@ import Foundation
 
 /// The measured system: the services with their default settings, on the private servers.
 final class Testbed: Sendable {
+    /// The name of this program in ``parts``.
+    static let benchmarkPart = "this benchmark"
+
     let system: TestSystem
     private let replicas: Int
 
@@ -31,13 +34,20 @@ final class Testbed: Sendable {
         for process in processes { await process.end() }
     }
 
+    /// Replaces all replicas of a service, and waits until the new replicas are ready.
+    func restart(_ service: String, environment: [String: String] = [:]) async throws {
+        await end(service)
+        try start(service, environment: environment)
+        try await system.ready()
+    }
+
     /// The services, the servers and this program, with their processes.
     var parts: [(name: String, processes: [Int32])] {
         let services = TestSystem.services.map { name in
             (name: name, processes: system.replicas(of: name).filter(\.isRunning).map(\.id))
         }
         let servers = ProcessTable.servers(in: TestEnvironment.folder)
-        return services + servers + [(name: "this benchmark", processes: [getpid()])]
+        return services + servers + [(name: Self.benchmarkPart, processes: [getpid()])]
     }
 
     /// Runs `stop`, `start`, `pause` or `resume` on one server.

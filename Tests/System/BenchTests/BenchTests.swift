@@ -50,21 +50,26 @@ struct BenchTests {
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
             let kinds = [
-                "day", "plain", "own", "seat", "answered", "family", "change", "trip", "cancellation",
+                "sale", "day", "plain", "own", "seat", "answered", "family", "change", "trip", "cancellation",
                 "checkout", "rush", "browse",
             ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [240, 0, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
+            #expect(throughput.map { $0["asked"] as? Int } == [75, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
             #expect(results["counted_cancelled"] as? Int == 315)
             // 240 seats for day, 45 booked in preparation for day, 300 each for seat, answered, family, change, trip,
-            // checkout and rush, and 6 for browse.
-            #expect(results["counted_seats"] as? Int == 2_391)
+            // checkout and rush, 6 for browse, and 704 for the warm-up, the round and the rate of sale.
+            #expect(results["counted_seats"] as? Int == 3_095)
             #expect(measurements(results, "searches").map { $0["flights"] as? Int } == [1_000, 11_000])
             #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
             #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])
             for measurement in throughput.dropLast() { checkTotals(measurement, sent: 300) }
             #expect(page.contains("Processor time per search"))
-            for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 100) }
+            let sales = throughput.first?["sales"] as? [String: Any]
+            #expect(sales?["count"] as? Int == 75)
+            #expect(sales?["mails"] as? Int == 150)
+            #expect(page.contains("including their mails") && page.contains("Sales/s"))
+            // The rate is rounded up to 13 sales per second.
+            for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 104) }
             #expect(measurements(results, "rates").count == 1)
             let parts = throughput.last?["parts"] as? [[String: Any]] ?? []
             #expect(parts.count == 10 && parts.allSatisfy { ($0["megabytes_after"] as? Double ?? 0) > 0 })
@@ -75,7 +80,7 @@ struct BenchTests {
             #expect(startUps.count == 6 && startUps.allSatisfy { ($0["milliseconds"] as? Double ?? 0) > 0 })
             let (booked, counted) = (results["booked"] as? Int ?? 0, results["counted"] as? Int)
             #expect(booked > 300 + 100 + 200 && counted == booked)
-            #expect(progress.contains("Latency at 50 per second"))
+            #expect(progress.contains("Latency at 52 per second"))
             #expect(page.contains("<polyline") && page.contains("prefers-color-scheme: dark") && !page.contains("http"))
         }
     }
@@ -183,6 +188,8 @@ struct BenchTests {
             (["--scaling", "--replicas", "1"], "--replicas 2 or more"),
             (["--scaling", "--kinds", "seat,plain"], "leave plain out"),
             (["--scaling", "--kinds", "browse"], "leave browse out"),
+            (["--scaling", "--kinds", "sale"], "leave sale out"),
+            (["--against", "amqp://127.0.0.1:1", "--kinds", "day,sale"], "--against cannot see mails"),
             (["--against", "amqp://x", "--kinds", "browse"], "93,000 searches and 1,860 requests"),
             (["--scaling", "--rounds", "5"], "does not take --rounds"),
             (["--scaling", "--why"], "does not take --why"),

@@ -90,7 +90,7 @@ struct BrowseTests {
         let step = messages.script.step(at: 1)
         let leg = #"{"flight_id": "f", "seats": 1, "base_fare": 1000, "tax": 50, "pet_tax": 7}"#
         let seat = try JSON.decode(HoldAnswer.Leg.self, from: Array(leg.utf8))
-        let (key, message) = messages.message(for: step, replyQueue: "q", held: seat)
+        let (key, message) = messages.message(for: step, replyQueue: "q", held: [seat])
         let hold = try SeatHold.read(messages.hold(for: step, replyQueue: "q").message.body)
         #expect(key == RoutingKey.bookingGroup)
         #expect(try BookingGroup.read(message.body).requests.map { $0.valid?.holdID } == [hold.holdID])
@@ -111,5 +111,6 @@ struct BrowseTests {
     func options() {
         #expect([1, 50, 51, 20_000].map(LoadKind.browse.outcomes(forOption:)) == [1, 1, 2, 400])
         #expect(LoadKind.checkout.outcomes(forOption: 51) == 51)
+        #expect([1, 4, 5].map(LoadKind.sale.outcomes(forOption:)) == [4, 4, 8])
     }
 }

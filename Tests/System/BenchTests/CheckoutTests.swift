@@ -15,7 +15,7 @@ struct CheckoutTests {
         let seat = try JSON.decode(HoldAnswer.Leg.self, from: Array(reply.utf8))
         for step in script.steps {
             let hold = try SeatHold.read(messages.hold(for: step, replyQueue: "q").message.body)
-            let request = try JSON.object(messages.message(for: step, replyQueue: "q", held: seat).message.body)
+            let request = try JSON.object(messages.message(for: step, replyQueue: "q", held: [seat]).message.body)
             let passenger = messages.requests.request(step.booking)
             let total: Int64 = (passenger.hasPromotion ? 950 : 1_050) + (passenger.hasPet ? 7 : 0)
             #expect(request["hold_id"]?.string == hold.holdID)

@@ -18,7 +18,8 @@ struct ScriptTests {
 
     @Test("every outcome has one command, and no flight is overbooked", arguments: LoadKind.allCases)
     func coverage(_ kind: LoadKind) {
-        for count in Array(1...41) + [180, 181, 200, 201, 1_000, 3_601] {
+        for size in Array(1...41) + [180, 181, 200, 201, 1_000, 3_601] {
+            let count = size * kind.checkoutSize
             let script = Script(kind, first: 5_000, count: count)
             let steps = Array(script.steps)
             let indices = steps.flatMap { $0.indices }
@@ -28,7 +29,8 @@ struct ScriptTests {
 
             var seats = [Int](repeating: 0, count: script.flights)
             for step in steps {
-                if let flight = step.flight { seats[flight] += step.indices.count }
+                guard let flight = step.flight else { continue }
+                for index in step.indices { seats[flight + script.leg(at: index)] += 1 }
             }
             // A search asks for up to four free seats.
             let taken = kind == .browse ? 0...script.seatsPerFlight - 4 : 1...script.seatsPerFlight
@@ -97,7 +99,8 @@ struct ScriptTests {
         for step in script.steps {
             let message = ScriptMessages(script: script, requests: requests).message(for: step, replyQueue: "q").message
             #expect(message.appID == (kind == .plain ? nil : "bench1"))
-            #expect(message.replyTo == ([.day, .answered, .checkout, .rush, .browse].contains(kind) ? "q" : nil))
+            #expect(
+                message.replyTo == ([.sale, .day, .answered, .checkout, .rush, .browse].contains(kind) ? "q" : nil))
         }
     }
 

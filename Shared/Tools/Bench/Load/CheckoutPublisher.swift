@@ -1,14 +1,14 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Publishes checkouts: a hold, and then a request at the price in the hold's reply. If the kind has searches, the hold
-/// is sent after all searches of the checkout have been answered.
+/// Publishes checkouts: a hold, and then a request or group at the prices in the hold's reply. If the kind has
+/// searches, the hold is sent after all searches of the checkout have been answered. A checkout is identified by the
+/// index of its first outcome.
 ///
 /// The replies arrive on the publishing connection, so the next command is sent without a thread switch.
 struct CheckoutPublisher {
-    /// The maximum number of unfinished checkouts. Each checkout holds one seat, so this limit equals the default of
-    /// `HOLD_MAX_SEATS`.
-    private static let checkoutWindow = 2_000
+    /// The maximum number of seats in unfinished checkouts, which equals the default of `HOLD_MAX_SEATS`.
+    private static let seatWindow = 2_000
     /// The channel for replies and searches, which does not use publisher confirms.
     private static let replyChannel: UInt16 = 2
 
@@ -16,11 +16,11 @@ struct CheckoutPublisher {
     private let batch: RequestBatch
     private let searches: SearchPublisher?
     private var replyQueue = ""
-    /// The number of scheduled messages sent so far. These are searches, or holds if the kind has no searches.
+    /// The number of the next search, or the index of the next checkout if the kind has no searches.
     private var started = 0
     private var awaitedHolds: Set<Int> = []
-    /// The checkout index of each published message, in the order of the delivery tags; nil for a hold.
-    private var published: [Int?] = []
+    /// The indices of each published message's outcomes, in the order of the delivery tags; nil for a hold.
+    private var published: [Range<Int>?] = []
     /// The delivery tag of the last confirm that had `multiple` set.
     private var confirmedThrough = 0
 
@@ -38,7 +38,7 @@ struct CheckoutPublisher {
         let kind = batch.script.kind
         let schedule = batch.begin().messages(of: kind)
         var counts = batch.counts
-        while counts.confirmed + counts.refusedHolds < batch.script.count {
+        while counts.confirmed + counts.refusedHolds * kind.checkoutSize < batch.script.count {
             if batch.isStopped { throw CancellationError() }
             let end = min(started + Publisher.burst, sendLimit(counts))
             while started < end, schedule.due(started) <= monotonicNow, connection.isWritable {
@@ -47,7 +47,7 @@ struct CheckoutPublisher {
                 } else {
                     try hold(started, on: &connection)
                 }
-                started += 1
+                started += kind.checkoutSize
             }
             batch.recordSent(started / kind.scheduledMessages)
             while let incoming = try connection.next() {
@@ -64,18 +64,19 @@ struct CheckoutPublisher {
         }
     }
 
-    /// The total number of scheduled messages that the windows currently allow to be sent.
+    /// The highest value of ``started`` that the windows currently allow.
     private func sendLimit(_ counts: RequestBatch.Counts) -> Int {
-        let checkouts = min(batch.script.count, counts.replies + counts.refusedHolds + Self.checkoutWindow)
-        guard searches != nil else { return checkouts }
-        return min(checkouts * batch.script.kind.searches, counts.answeredSearches + SearchPublisher.window)
+        let finishedSeats = (counts.replies + counts.refusedHolds) * batch.script.kind.checkoutSize
+        let seats = min(batch.script.count, finishedSeats + Self.seatWindow)
+        guard searches != nil else { return seats }
+        return min(seats * batch.script.kind.searches, counts.answeredSearches + SearchPublisher.window)
     }
 
     /// Records the confirm of each request individually. Requests are not published in checkout order, because several
     /// replicas can reply to the holds in any order.
     private mutating func confirm(_ tag: Int, multiple: Bool) {
         let start = multiple ? min(confirmedThrough, tag) : tag - 1
-        for case let index? in published[start..<tag] { batch.recordConfirm(index..<index + 1, multiple: false) }
+        for case let indices? in published[start..<tag] { batch.recordConfirm(indices, multiple: false) }
         if multiple { confirmedThrough = tag }
     }
 
@@ -86,15 +87,16 @@ struct CheckoutPublisher {
         awaitedHolds.insert(index)
     }
 
-    /// Sends the booking request of a checkout, if `reply` answers that checkout's hold.
+    /// Sends the request or group of a checkout, if `reply` answers that checkout's hold.
     private mutating func book(after reply: AMQPMessage, on connection: inout AMQPConnection) throws {
         let messages = publisher.messages
         guard let index = messages.index(ofReply: reply), awaitedHolds.remove(index) != nil else { return }
-        guard let seat = try? JSON.decode(HoldAnswer.self, from: reply.body).flights.first else {
+        guard let answer = try? JSON.decode(HoldAnswer.self, from: reply.body) else {
             return batch.recordRefusedHold(String(decoding: reply.body, as: UTF8.self))
         }
-        let request = messages.message(for: batch.script.step(at: index), replyQueue: publisher.replyQueue, held: seat)
+        let step = batch.script.step(at: index)
+        let request = messages.message(for: step, replyQueue: publisher.replyQueue, held: answer.flights)
         try publisher.send(request, on: &connection)
-        published.append(index)
+        published.append(step.indices)
     }
 }

@@ -1,10 +1,11 @@
 /// A kind of load that the benchmark sends. The raw values are accepted by `--kinds` and appear in `bench.json`.
 enum LoadKind: String, CaseIterable, Codable, Sendable {
-    case day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush, browse
+    case sale, day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush, browse
 
     /// The sequence of commands that a script repeats.
     var pattern: [Action] {
         switch self {
+        case .sale: [.sale]
         case .day:
             [
                 .seat, .seat, .seat, .family, .seat, .change, .seat, .seat,
@@ -26,7 +27,20 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     var expectsReplies: Bool { self == .day || self == .answered || holdsSeats }
 
     /// Whether each seat is held before it is booked.
-    var holdsSeats: Bool { self == .checkout || self == .rush || self == .browse }
+    var holdsSeats: Bool { self == .sale || self == .checkout || self == .rush || self == .browse }
+
+    /// The number of seats that a checkout holds and books, which is also its number of outcomes.
+    var checkoutSize: Int { self == .sale ? Action.sale.outcomes : 1 }
+
+    /// The number of flights on which one command takes seats.
+    var legs: Int { self == .sale ? 2 : 1 }
+
+    /// The number of seats that a checkout holds on each of its flights.
+    var seatsPerLeg: Int { checkoutSize / legs }
+
+    /// The number of mails that must arrive for each checkout: the trip's confirmation and a welcome. If the number is
+    /// 0, notifier runs without a mail server.
+    var mails: Int { self == .sale ? 2 : 0 }
 
     /// The number of searches before each checkout.
     var searches: Int { self == .browse ? 50 : 0 }
@@ -35,8 +49,11 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     var scheduledMessages: Int { max(1, searches) }
 
     /// Converts a value of `--count` or `--rates` to a number of outcomes. These options count searches if the kind has
-    /// searches, so that all kinds cause a similar load.
-    func outcomes(forOption value: Int) -> Int { (value + scheduledMessages - 1) / scheduledMessages }
+    /// searches, so that all kinds cause a similar load. The result is rounded up to whole checkouts.
+    func outcomes(forOption value: Int) -> Int {
+        let valuePerCheckout = scheduledMessages * checkoutSize
+        return (value + valuePerCheckout - 1) / valuePerCheckout * checkoutSize
+    }
 
     /// Whether the publisher has a name and a queue for its own outcomes.
     var isFromShop: Bool { self != .plain }
@@ -44,6 +61,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     /// A plural description of the outcomes, to be printed after a number.
     var outcomes: String {
         switch self {
+        case .sale: "outcomes of sales"
         case .day: "outcomes of a shop's day"
         case .plain: "plain bookings"
         case .own: "bookings of a named publisher"
@@ -68,6 +86,8 @@ enum Action: Sendable {
     case seat
     /// Books three seats as a group.
     case family
+    /// Books an adult and a child on two flights as a group, for a new customer.
+    case sale
     /// Corrects the name of an earlier booking.
     case change
     /// Corrects the name in the three bookings of an earlier group.
@@ -76,7 +96,14 @@ enum Action: Sendable {
     case cancellation
 
     /// The number of outcomes that the command causes.
-    var outcomes: Int { self == .family || self == .tripChange ? 3 : 1 }
+    var outcomes: Int {
+        switch self {
+        case .sale: 4
+        case .family, .tripChange: 3
+        case .request, .seat, .change, .cancellation: 1
+        }
+    }
+
     var isBooking: Bool { self == .request || takesSeats }
-    var takesSeats: Bool { self == .seat || self == .family }
+    var takesSeats: Bool { self == .seat || self == .family || self == .sale }
 }

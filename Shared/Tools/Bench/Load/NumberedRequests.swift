@@ -28,6 +28,28 @@ struct NumberedRequests: Sendable {
         return request
     }
 
+    /// Generates a request of a sale, whose requests alternate between an adult and a child. Each sale has a new
+    /// address, so it causes a welcome mail and stays far below `MAIL_HOURLY_LIMIT`.
+    /// - Parameter first: the number of the sale's first request.
+    func request(_ number: Int, ofSale first: Int) -> SampleRequest {
+        let isAdult = (number - first).isMultiple(of: 2)
+        var request = SampleRequest()
+        request.id = id(number)
+        request.name = isAdult ? "Pasajero \(first)" : "Menor \(first)"
+        request.age = isAdult ? 35 : 8
+        request.email = "n\(first).\(prefix)@example.com"
+        return request
+    }
+
+    /// Extracts the request number from a mail's `Message-ID`, such as `<bench1-5.trip.1f@example.com>`; nil if the
+    /// mail belongs to another run.
+    func number(inMessageID messageID: String) -> Int? {
+        let head = "<\(prefix)-"
+        guard messageID.hasPrefix(head) else { return nil }
+        let digits = messageID.dropFirst(head.count).prefix(while: { $0 != "." })
+        return Int(digits)
+    }
+
     /// Extracts the request number from the body of a request or outcome; nil if the body belongs to another run.
     func number(in body: [UInt8]) -> Int? {
         var next = 0

@@ -31,6 +31,7 @@ final class RequestBatch: Sendable {
         /// Checkouts that ended without a request.
         var refusedHolds = 0
         var answeredSearches = 0
+        var mails = 0
     }
 
     /// The recorded data. Times are on the monotonic clock, and 0 means that the event has not happened.
@@ -45,6 +46,8 @@ final class RequestBatch: Sendable {
         var hasReply: [Bool]
         /// The times of the replies to searches, by the number of the search.
         var searchReplies: [UInt64]
+        /// The number of mails that have arrived for each checkout; empty if the kind expects no mails.
+        var mails: [Int]
         /// The number of commands that expect a reply.
         let expectedReplies: Int
         var counts = Counts()
@@ -61,7 +64,7 @@ final class RequestBatch: Sendable {
         /// The number of search replies that did not list exactly the matching flights.
         var wrongSearches = 0
         var firstWrongSearch: String?
-        /// When the last outcome or reply arrived.
+        /// When the last outcome, reply or mail arrived.
         var lastArrival: UInt64 = 0
     }
 
@@ -73,23 +76,27 @@ final class RequestBatch: Sendable {
     init(_ script: Script, rate: Double?) {
         self.script = script
         let none = [UInt64](repeating: 0, count: script.count)
+        let mailedCheckouts = script.kind.mails > 0 ? script.count / script.kind.checkoutSize : 0
         state = Locked(
             Journal(
                 script: script, schedule: Schedule(start: monotonicNow, rate: rate), confirmed: none, arrived: none,
                 hasReply: Array(repeating: false, count: script.count),
                 searchReplies: Array(repeating: 0, count: script.searches),
+                mails: Array(repeating: 0, count: mailedCheckouts),
                 expectedReplies: script.kind.expectsReplies ? script.steps.count { _ in true } : 0))
     }
 
     var journal: Journal { state.withLock { $0 } }
     var counts: Counts { state.withLock { $0.counts } }
 
-    /// Whether every expected outcome and reply has arrived.
+    /// Whether every expected outcome, reply and mail has arrived.
     var isFinished: Bool {
         state.withLock { journal in
             let refused = journal.counts.refusedHolds
-            return journal.counts.arrived + refused == script.count
-                && journal.counts.replies + refused == journal.expectedReplies
+            let hasOutcomes = journal.counts.arrived + refused * script.kind.checkoutSize == script.count
+            let hasReplies = journal.counts.replies + refused == journal.expectedReplies
+            let expectedMails = (journal.mails.count - refused) * script.kind.mails
+            return hasOutcomes && hasReplies && journal.counts.mails >= expectedMails
         }
     }
 
@@ -142,6 +149,17 @@ final class RequestBatch: Sendable {
             guard !journal.hasReply[index] else { return }
             journal.hasReply[index] = true
             journal.counts.replies += 1
+            journal.lastArrival = now
+        }
+    }
+
+    /// Records a mail about the outcome with this index.
+    func recordMail(_ index: Int) {
+        let now = monotonicNow
+        let checkout = index / script.kind.checkoutSize
+        state.withLock { journal in
+            journal.mails[checkout] += 1
+            journal.counts.mails += 1
             journal.lastArrival = now
         }
     }

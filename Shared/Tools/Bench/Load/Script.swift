@@ -10,7 +10,8 @@ struct Script: Sendable {
         let indices: Range<Int>
         /// The number of the command's first booking.
         let booking: Int
-        /// The index of the flight on which the command takes seats; nil if it takes no seats.
+        /// The index of the flight on which the command takes seats; nil if it takes no seats. A sale also takes seats
+        /// on the flight with the next index.
         let flight: Int?
     }
 
@@ -41,7 +42,7 @@ struct Script: Sendable {
         }
         let amendments = slots.indices.filter { !slots[$0].action.isBooking }
         let (fullPatterns, remainder) = count.quotientAndRemainder(dividingBy: slots.count)
-        let seats = slots.count { $0.action.takesSeats }
+        let seats = slots.count(where: { $0.action.takesSeats }) / kind.legs
         let patterns = fullPatterns + min(remainder, 1)
         self.kind = kind
         self.first = first
@@ -55,7 +56,8 @@ struct Script: Sendable {
         } else {
             // A flight can have a million seats at most.
             seatsPerFlight = kind == .rush ? min(count, 1_000_000) : 180
-            flights = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
+            let flightsPerLeg = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
+            flights = flightsPerLeg * kind.legs
         }
         earlierBookings = fullPatterns * amendments.count + amendments.count { $0 < remainder }
     }
@@ -78,13 +80,16 @@ struct Script: Sendable {
             return Step(action: slot.action, indices: start..<end, booking: booking, flight: nil)
         }
         // All flights are on sale at once, and fill evenly.
-        let flight = slot.action.takesSeats ? (pattern + slot.position) % flights : nil
+        let flight = slot.action.takesSeats ? (pattern + slot.position) * kind.legs % flights : nil
         // If the last family does not fit into `count`, its members are booked individually.
         if end > count {
             return Step(action: .seat, indices: index..<index + 1, booking: first + index, flight: flight)
         }
         return Step(action: slot.action, indices: start..<end, booking: first + start, flight: flight)
     }
+
+    /// The leg that the outcome with this index books: 1 for the second flight of a sale, and otherwise 0.
+    func leg(at index: Int) -> Int { index % kind.checkoutSize / kind.seatsPerLeg }
 
     /// The commands in their order.
     var steps: some Sequence<Step> {

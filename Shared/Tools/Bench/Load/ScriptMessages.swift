@@ -7,6 +7,9 @@ struct ScriptMessages: Sendable {
     let script: Script
     let requests: NumberedRequests
 
+    /// The AMQP priority that lets the booking of a waiting customer pass a bulk load.
+    private static let salePriority: UInt8 = 5
+
     /// The script's flights, which no other script of the run uses.
     var flights: [FlightSchedule] { timetable?.flights ?? flightsIn40Days }
 
@@ -16,10 +19,14 @@ struct ScriptMessages: Sendable {
     }
 
     private var flightsIn40Days: [FlightSchedule] {
-        let departure = Timestamp.now.advanced(bySeconds: 40 * 86_400)
-        return (0..<script.flights).map(flight).map {
-            FlightSchedule(
-                flightID: $0.id, destination: $0.destination, departsAt: departure, seats: script.seatsPerFlight)
+        let now = Timestamp.now
+        return (0..<script.flights).map { index -> FlightSchedule in
+            let (id, destination) = flight(index)
+            // The second flight of a sale departs a week after the first.
+            let leg = index % script.kind.legs
+            let departure = now.advanced(bySeconds: (40 + 7 * leg) * 86_400)
+            return FlightSchedule(
+                flightID: id, destination: destination, departsAt: departure, seats: script.seatsPerFlight)
         }
     }
 
@@ -29,18 +36,24 @@ struct ScriptMessages: Sendable {
 
     /// - Parameters:
     ///   - replyQueue: the queue for replies, if the script expects them.
-    ///   - held: the seat that a checkout holds.
+    ///   - held: the seats that a checkout holds on each flight.
     func message(
-        for step: Script.Step, replyQueue: String, held: HoldAnswer.Leg? = nil
+        for step: Script.Step, replyQueue: String, held: [HoldAnswer.Leg] = []
     ) -> (key: String, message: AMQPMessage) {
         let (key, body) = command(step, held: held)
-        return (key, message(body, of: step, replyQueue: replyQueue))
+        var result = message(body, of: step, replyQueue: replyQueue)
+        if step.action == .sale { result.priority = Self.salePriority }
+        return (key, result)
     }
 
     /// The first command of a checkout.
     func hold(for step: Script.Step, replyQueue: String) -> (key: String, message: AMQPMessage) {
-        let leg = #"{"flight_id": "\#(flight(step.flight ?? 0).id)", "seats": 1}"#
-        let body = #"{"hold_id": "\#(holdID(step))", "flights": [\#(leg)]}"#
+        let legs = (0..<script.kind.legs).map { leg -> String in
+            let id = flight((step.flight ?? 0) + leg).id
+            return #"{"flight_id": "\#(id)", "seats": \#(script.kind.seatsPerLeg)}"#
+        }
+        let list = legs.joined(separator: ", ")
+        let body = #"{"hold_id": "\#(holdID(step))", "flights": [\#(list)]}"#
         var hold = message(Array(body.utf8), of: step, replyQueue: replyQueue)
         hold.messageID = holdID(step)
         return (RoutingKey.own(RoutingKey.seatsHold, of: requests.prefix), hold)
@@ -60,10 +73,10 @@ struct ScriptMessages: Sendable {
         return message
     }
 
-    private func command(_ step: Script.Step, held: HoldAnswer.Leg?) -> (key: String, body: [UInt8]) {
+    private func command(_ step: Script.Step, held: [HoldAnswer.Leg]) -> (key: String, body: [UInt8]) {
         let id = requests.id(step.booking)
         switch step.action {
-        case .seat where script.kind == .browse, .family:
+        case .seat where script.kind == .browse, .family, .sale:
             let members = step.indices.map { request(script.first + $0, of: step, held: held) }
             let head = #"{"group_id": "\#(requests.prefix)-g\#(step.booking)", "requests": ["#
             return (RoutingKey.bookingGroup, Array(head.utf8) + members.joined(separator: ",".utf8) + Array("]}".utf8))
@@ -82,19 +95,24 @@ struct ScriptMessages: Sendable {
         }
     }
 
-    private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg?) -> [UInt8] {
+    private func request(_ number: Int, of step: Script.Step, held: [HoldAnswer.Leg]) -> [UInt8] {
         var request = requests.request(number)
-        // The members of a family share an address and a name, because `trip.change` corrects only a common name.
-        if number != step.booking {
+        if step.action == .sale {
+            request = requests.request(number, ofSale: step.booking)
+        } else if number != step.booking {
+            // A family's members share an address and a name, because `trip.change` corrects only a common name.
             let head = requests.request(step.booking)
             request.email = head.email
             request.name = head.name
         }
-        if let flight = step.flight.map(flight) {
-            request.destination = flight.destination
-            request.more = #", "flight_id": "\#(flight.id)""#
+        let leg = script.leg(at: number - script.first)
+        if let firstFlight = step.flight {
+            let (id, destination) = flight(firstFlight + leg)
+            request.destination = destination
+            request.more = #", "flight_id": "\#(id)""#
         }
-        if let price = held?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) {
+        if leg < held.count {
+            let price = held[leg].price(hasPet: request.hasPet, hasPromotion: request.hasPromotion)
             request.more += #", "hold_id": "\#(holdID(step))", "expected_total": \#(price.total)"#
         }
         return request.body
@@ -128,6 +146,11 @@ struct ScriptMessages: Sendable {
     /// The index of the first outcome of the answered command; nil if the command does not belong to this script.
     func index(ofReply reply: AMQPMessage) -> Int? {
         reply.correlationID.flatMap { Int($0) }.flatMap(script.index(ofBooking:))
+    }
+
+    /// The index of the outcome that a mail is about; nil if the booking does not belong to this script.
+    func index(ofMail messageID: String) -> Int? {
+        requests.number(inMessageID: messageID).flatMap(script.index(ofBooking:))
     }
 }
 

@@ -2,6 +2,9 @@ import CarameloHarness
 
 /// Measures how fast notifier sends a backlog of confirmation mails to a ``SlowMailServer``.
 struct Mailing: Codable, Sendable {
+    /// The time that the mail server takes for each mail.
+    static let delayMilliseconds = 100
+
     /// `MAIL_CONNECTIONS` of each replica; nil for the default.
     let connections: Int?
     let bookings: Int
@@ -20,9 +23,7 @@ struct Mailing: Codable, Sendable {
             await testbed.end("notifier")
             results.append(try await measure(bookings, connections: connections, testbed, session))
         }
-        await testbed.end("notifier")
-        try testbed.start("notifier")
-        try await testbed.system.ready()
+        try await testbed.restart("notifier")
         return results
     }
 
@@ -34,11 +35,9 @@ struct Mailing: Codable, Sendable {
         try await session.waitForOutcomes(of: batch)
         let ids = Set(batch.script.steps.map { session.requests.id($0.booking) })
 
-        let server = try SlowMailServer()
+        let server = try SlowMailServer(delayMilliseconds: delayMilliseconds)
         defer { server.stop() }
-        var settings = [
-            "SMTP_URL": "smtp://127.0.0.1:\(server.port)?starttls=never", "MAIL_FROM": "bookings@example.com",
-        ]
+        var settings = server.notifierSettings
         settings["MAIL_CONNECTIONS"] = connections.map { "\($0)" }
         try testbed.start("notifier", environment: settings)
         let start = monotonicNow

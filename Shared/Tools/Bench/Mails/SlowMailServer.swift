@@ -12,14 +12,14 @@ final class SlowMailServer: Sendable {
         let time: UInt64
     }
 
-    /// The delay before each mail is accepted.
-    static let milliseconds = 100
-
-    let port: Int
+    private let port: Int
     private let listener: Int32
+    private let delayMilliseconds: Int
+    private let onMail: @Sendable (Mail) -> Void
     private let accepted = Locked<[Mail]>([])
 
-    init() throws {
+    /// - Parameter onMail: called for each accepted mail, on the thread of its connection.
+    init(delayMilliseconds: Int, onMail: @escaping @Sendable (Mail) -> Void = { _ in }) throws {
         let port = try FreePort.take()
         let listener = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
         var address = sockaddr_in()
@@ -37,7 +37,14 @@ final class SlowMailServer: Sendable {
         }
         self.port = port
         self.listener = listener
+        self.delayMilliseconds = delayMilliseconds
+        self.onMail = onMail
         Thread.detachNewThread { self.serve() }
+    }
+
+    /// The settings with which notifier sends its mails to this server.
+    var notifierSettings: [String: String] {
+        ["SMTP_URL": "smtp://127.0.0.1:\(port)?starttls=never", "MAIL_FROM": "bookings@example.com"]
     }
 
     /// The mails accepted so far, in order.
@@ -68,8 +75,10 @@ final class SlowMailServer: Sendable {
             if command.hasPrefix("DATA") {
                 respond("354 go on")
                 guard let id = Self.messageID(line) else { return }
-                Thread.sleep(forTimeInterval: Double(Self.milliseconds) / 1_000)
-                accepted.withLock { $0.append(Mail(id: id, time: monotonicNow)) }
+                if delayMilliseconds > 0 { Thread.sleep(forTimeInterval: Double(delayMilliseconds) / 1_000) }
+                let mail = Mail(id: id, time: monotonicNow)
+                accepted.withLock { $0.append(mail) }
+                onMail(mail)
             }
             respond("250 ok")
         }

@@ -46,6 +46,9 @@ extension Results {
             return "At \(NumberFormat.count(Int(rate))) \(kind.outcomes) per second: p99 \(outcome.p99.milliseconds)"
         }
         let rate = NumberFormat.count(Int(own.outcomesPerSecond))
+        if let sales = own.sales {
+            return "\(sales.perSecond.decimals(0)) sales (\(rate) outcomes) per second, including their mails"
+        }
         guard let searches = own.searches else { return "\(rate) \(kind.outcomes) per second" }
         return "\(NumberFormat.count(Int(searches.perSecond))) searches and \(rate) checkouts per second"
     }

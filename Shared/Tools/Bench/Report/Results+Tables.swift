@@ -5,8 +5,8 @@ import Foundation
 extension Results {
     var tables: [ResultTable] {
         [
-            throughputTable, latencyTable, browseTable, searchTable, partsTable, costTable, searchCostTable, mailTable,
-            backlogTable, startUpTable,
+            throughputTable, latencyTable, saleTable, browseTable, searchTable, partsTable, costTable, searchCostTable,
+            mailTable, backlogTable, startUpTable,
         ] + (scaling?.tables ?? [])
     }
 
@@ -40,6 +40,22 @@ extension Results {
                 ]
                 return [measurement.kind.rawValue, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
             })
+    }
+
+    private var saleTable: ResultTable {
+        let size = LoadKind.sale.checkoutSize
+        let rows = loads(of: .sale).compactMap { load -> [String]? in
+            guard let sales = load.sales else { return nil }
+            let name = load.rate.map { "\(NumberFormat.count(Int($0) / size)) sales/s" } ?? "Full load"
+            let counts = [sales.count, sales.mails, sales.wrong].map { NumberFormat.count($0) }
+            let system = load.parts.filter { $0.name != Testbed.benchmarkPart }
+            let milliseconds = system.map(\.processorMilliseconds).reduce(0, +) * Double(size)
+            let values = [sales.perSecond.decimals(1), load.outcomesPerSecond.decimals(0), milliseconds.decimals(2)]
+            return [name] + counts + values
+        }
+        return ResultTable(
+            "Sales", "until the last mail arrived; processor time of all services and servers per sale",
+            headings: ["Load", "Sales", "Mails", "Wrong", "Sales/s", "Outcomes/s", "CPU ms"], rows: rows)
     }
 
     private var searchTable: ResultTable {
@@ -82,7 +98,7 @@ extension Results {
 
     private var mailTable: ResultTable {
         ResultTable(
-            "Mails", "a backlog of confirmations, to a server that takes \(SlowMailServer.milliseconds) ms for each",
+            "Mails", "a backlog of confirmations, to a server that takes \(Mailing.delayMilliseconds) ms for each",
             headings: ["MAIL_CONNECTIONS", "Bookings", "Confirmations", "Repeated", "Mails/s"],
             rows: mails.map { mailing in
                 let counts = [mailing.bookings, mailing.confirmations, mailing.duplicates, Int(mailing.mailsPerSecond)]
