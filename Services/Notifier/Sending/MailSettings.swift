@@ -82,8 +82,7 @@ struct MailSettings: Sendable {
         let entries = zip(notification.parts, sequences).compactMap { part, sequence -> CalendarEntry? in
             // An exchange has kept the passenger on this flight, so no cancellation is attached for it.
             if notification.successor(of: part.booking)?.flightID == part.booking.flightID { return nil }
-            var entry = part.calendarEntry(
-                isTrip ? MailText(part, style) : text, sequence: sequence, organizer: sender.address)
+            var entry = part.calendarEntry(style, sequence: sequence, organizer: sender.address)
             if isTrip { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
             return entry
         }

@@ -8,14 +8,8 @@ enum Detail: CaseIterable {
     /// These rows appear only in the totals of an exchange.
     case replacedTotal, difference
 
-    /// The rows of a mail, in the order of the cases.
-    static func values(of notification: Notification, _ style: MailStyle) -> [(detail: Detail, value: String)] {
-        let details = notification.kind == .welcome ? [.number, .request] : allCases
-        return details.compactMap { detail in detail.value(in: notification, style).map { (detail, $0) } }
-    }
-
     /// Nil if the mail has no such row.
-    private func value(in notification: Notification, _ style: MailStyle) -> String? {
+    func value(in notification: Notification, _ style: MailStyle) -> String? {
         let booking = notification.booking
         let before = notification.before
         let isChange = booking.status == .confirmed && !notification.isConfirmation

@@ -80,7 +80,7 @@ extension MailText {
     /// the mail has neither.
     private static func sums(of members: [Notification], _ style: MailStyle) -> Section? {
         func rows(_ details: [Detail], of sum: BookingOutcome) -> [Row] {
-            Self.rows(of: .outcome(sum), style).filter { details.contains($0.detail) }
+            Self.rows(details, of: .outcome(sum), style)
         }
         let wording = style.wording
         guard let sum = sum(of: members.filter(\.isConfirmation)) else {

@@ -40,7 +40,6 @@ struct MailText: Equatable {
     /// The lines of the operator's footer.
     let footer: [String]
     let closing: String
-    let calendarTitle: String
 
     /// Anybody can book with any address, so the mail must not carry arbitrary text. Of the request's free text, it
     /// repeats only the sanitised name (``Swift/String/sanitizedName``) and a safe request id. Destinations and flights
@@ -54,21 +53,15 @@ struct MailText: Equatable {
         subject = Self.subject(notification, style).onOneLine
         warning = Self.warning(notification, style)
         paragraphs = notification.notices.map { wording.sentence($0, booking).onOneLine }
-        sections = [Section(rows: Self.rows(of: notification, style))]
-        help = [wording.quote(booking.bookingNumber), style.contact.map(wording.contact)].compactMap(\.self)
+        let details = notification.kind == .welcome ? [.number, .request] : Detail.allCases
+        sections = [Section(rows: Self.rows(details, of: notification, style))]
+        help = Self.help(booking, style)
         invitation = wording.invitation
         let comments = notification.isConfirmation ? style.comments : nil
         commentPage = comments?.replacing("{request_id}", with: booking.requestID.percentEncoded)
         signature = style.airline
         footer = style.footer
         closing = wording.closing(takesReplies: style.replyTo != nil)
-        let mark =
-            switch booking.displayStatus {
-            case .confirmed, .rejected: ""
-            case .cancelled: wording.cancelledMark + " "
-            case .replaced: wording.heading(.replaced).uppercased() + ": "
-            }
-        calendarTitle = mark + wording.calendarTitle(booking) + (notification.name.map { " (\($0))" } ?? "")
     }
 
     static func greeting(_ notification: Notification, _ style: MailStyle) -> String {
@@ -83,10 +76,17 @@ struct MailText: Equatable {
             earlierBy: style.wording.length(seconds), style.departure(departure, of: notification.booking))
     }
 
-    static func rows(of notification: Notification, _ style: MailStyle) -> [Row] {
-        Detail.values(of: notification, style).map {
-            Row(detail: $0.detail, label: style.wording.label($0.detail), value: $0.value.onOneLine)
+    /// The rows for those of `details` that the notification has.
+    static func rows(_ details: [Detail], of notification: Notification, _ style: MailStyle) -> [Row] {
+        details.compactMap { detail in
+            detail.value(in: notification, style).map {
+                Row(detail: detail, label: style.wording.label(detail), value: $0.onOneLine)
+            }
         }
+    }
+
+    static func help(_ booking: BookingOutcome, _ style: MailStyle) -> [String] {
+        [style.wording.quote(booking.bookingNumber), style.contact.map(style.wording.contact)].compactMap(\.self)
     }
 
     private static func subject(_ notification: Notification, _ style: MailStyle) -> String {
@@ -95,12 +95,6 @@ struct MailText: Equatable {
         let subject = wording.subject(headline, notification.booking)
         // The mark comes first, because an inbox shows only the beginning of a subject.
         return notification.secondsEarlier == nil ? subject : "\(wording.earlierMark) \(subject)"
-    }
-
-    /// The description of the calendar entry. It has no price, because calendars are often shared.
-    var calendarDetails: [String] {
-        let details: [Detail] = [.number, .passenger, .origin, .destination, .flight, .departure, .arrival]
-        return sections.flatMap(\.rows).filter { details.contains($0.detail) }.map(\.line) + help
     }
 }
 

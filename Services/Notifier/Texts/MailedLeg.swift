@@ -25,7 +25,7 @@ struct MailedLeg {
     /// - Parameter trip: the mail that contains this leg.
     func section(in trip: Notification, _ style: MailStyle) -> MailText.Section {
         func rows(_ details: [Detail], of member: Notification) -> [MailText.Row] {
-            MailText.rows(of: member, style).filter { details.contains($0.detail) }
+            MailText.rows(details, of: member, style)
         }
         let wording = style.wording
         // Former values appear below the flight if they are the same for all passengers, and otherwise below each

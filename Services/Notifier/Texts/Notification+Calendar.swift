@@ -16,7 +16,7 @@ extension Notification {
     }
 
     /// The entry for the passenger's calendar; nil if there is no flight to add or to remove.
-    func calendarEntry(_ text: MailText, sequence: Int, organizer: MailAddress) -> CalendarEntry? {
+    func calendarEntry(_ style: MailStyle, sequence: Int, organizer: MailAddress) -> CalendarEntry? {
         guard kind != .welcome, booking.status != .rejected, booking.flightID != nil else { return nil }
         guard booking.departsAt != nil || booking.status == .cancelled else { return nil }
         var entry = CalendarEntry(
@@ -25,9 +25,25 @@ extension Notification {
         entry.start = booking.departsAt.map { Int($0.unixSeconds) }
         entry.end = booking.arrivesAt.map { Int($0.unixSeconds) }
         entry.location = booking.origin
-        entry.summary = text.calendarTitle
-        entry.details = text.calendarDetails
+        entry.summary = withoutUnknownNames.calendarTitle(style.wording)
+        entry.details = withoutUnknownNames.calendarDetails(style)
         entry.isCancelled = booking.status == .cancelled
         return entry
+    }
+
+    private func calendarTitle(_ wording: any Wording) -> String {
+        let mark =
+            switch booking.displayStatus {
+            case .confirmed, .rejected: ""
+            case .cancelled: wording.cancelledMark + " "
+            case .replaced: wording.heading(.replaced).uppercased() + ": "
+            }
+        return mark + wording.calendarTitle(booking) + (name.map { " (\($0))" } ?? "")
+    }
+
+    /// The description of the calendar entry. It has no price, because calendars are often shared.
+    private func calendarDetails(_ style: MailStyle) -> [String] {
+        let details: [Detail] = [.number, .passenger, .origin, .destination, .flight, .departure, .arrival]
+        return MailText.rows(details, of: self, style).map(\.line) + MailText.help(booking, style)
     }
 }

@@ -22,7 +22,7 @@ extension String {
     /// into a link, so a dot is allowed only before a final number, as in the ids of a group's members.
     var isSafeID: Bool {
         let parts = split(separator: ".", omittingEmptySubsequences: false)
-        let isPlain = parts[0].allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
+        let isPlain = parts[0].allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-" || $0 == "_") }
         let hasMemberSuffix = parts.count == 2 && parts[0] != "www" && UInt(parts[1]) != nil
         return isPlain && (parts.count == 1 || hasMemberSuffix)
     }

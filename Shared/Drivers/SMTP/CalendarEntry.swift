@@ -70,12 +70,14 @@ package struct CalendarEntry: Sendable, Equatable {
 
     /// Escapes a value of the type TEXT, and puts it on one line (RFC 5545, section 3.3.11).
     private static func escaped(_ text: String) -> String {
-        var escaped = String.UnicodeScalarView()
-        for scalar in text.onOneLine.unicodeScalars {
-            if scalar == "\\" || scalar == ";" || scalar == "," { escaped.append("\\") }
-            escaped.append(scalar)
+        var escaped: [UInt8] = []
+        for byte in text.onOneLine.utf8 {
+            switch Unicode.Scalar(byte) {
+            case "\\", ";", ",": escaped += [UInt8(ascii: "\\"), byte]
+            default: escaped.append(byte)
+            }
         }
-        return String(escaped)
+        return String(decoding: escaped, as: UTF8.self)
     }
 
     /// Percent-encodes an address for a `mailto` URI (RFC 6068).
@@ -90,17 +92,17 @@ package struct CalendarEntry: Sendable, Equatable {
 
     /// Folds a long line between two code points, and appends the line ending.
     private static func folded(_ line: String) -> String {
-        var folded = String.UnicodeScalarView()
+        guard line.utf8.count > maxLineLength else { return line + "\r\n" }
+        var folded: [UInt8] = []
         var column = 0
         for scalar in line.unicodeScalars {
-            let width = UTF8.width(scalar)
-            if column + width > maxLineLength {
-                folded.append(contentsOf: "\r\n ".unicodeScalars)
+            if column + scalar.utf8.count > maxLineLength {
+                folded += "\r\n ".utf8
                 column = 1
             }
-            folded.append(scalar)
-            column += width
+            for byte in scalar.utf8 { folded.append(byte) }
+            column += scalar.utf8.count
         }
-        return String(folded) + "\r\n"
+        return String(decoding: folded, as: UTF8.self) + "\r\n"
     }
 }

@@ -52,18 +52,20 @@ extension String {
     /// The text as a single, trimmed line. Each run of white space or control characters becomes one space, and
     /// invisible and bidirectional formatting characters are removed.
     package var onOneLine: String {
-        var line = String.UnicodeScalarView()
+        var line: [UInt8] = []
+        line.reserveCapacity(utf8.count)
         var isGap = false
         for scalar in unicodeScalars {
-            switch scalar.properties.generalCategory {
+            // Looking up a category is slow, and most characters are visible ASCII.
+            switch 0x21...0x7E ~= scalar.value ? nil : scalar.properties.generalCategory {
             case .control, .lineSeparator, .paragraphSeparator, .spaceSeparator: isGap = true
             case .format where scalar != "\u{200D}" && scalar != "\u{200C}": break  // joiners belong to words and emoji
             default:
-                if isGap, !line.isEmpty { line.append(" ") }
+                if isGap, !line.isEmpty { line.append(UInt8(ascii: " ")) }
                 isGap = false
-                line.append(scalar)
+                for byte in scalar.utf8 { line.append(byte) }
             }
         }
-        return String(line)
+        return String(decoding: line, as: UTF8.self)
     }
 }

@@ -84,41 +84,40 @@ enum QuotedPrintable {
     /// Encodes a text. Every line of the result, including the last, ends with CRLF. The input may use LF or CRLF.
     static func encode(_ text: String) -> [UInt8] {
         var encoded: [UInt8] = []
-        var lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        var lines = Array(text.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         if lines.last?.isEmpty == true { lines.removeLast() }
         for line in lines {
             append(line.last == UInt8(ascii: "\r") ? line.dropLast() : line, to: &encoded)
-            encoded += [UInt8(ascii: "\r"), UInt8(ascii: "\n")]
+            encoded += "\r\n".utf8
         }
         return encoded
     }
 
-    private static func append(_ line: Substring.UTF8View.SubSequence, to encoded: inout [UInt8]) {
+    private static func append(_ line: ArraySlice<UInt8>, to encoded: inout [UInt8]) {
         var column = 0
-        for index in line.indices {
-            let isLast = line.index(after: index) == line.endIndex
-            let piece = piece(line[index], isFirst: column == 0, isLast: isLast)
+        for (index, byte) in zip(line.indices, line) {
+            let isLast = index == line.endIndex - 1
+            let isPlain = isPlain(byte, isFirst: column == 0, isLast: isLast)
+            let width = isPlain ? 1 : 3
             // The last column is reserved for the `=` of a soft line break.
-            if column + piece.count > (isLast ? maxLineLength : maxLineLength - 1) {
-                encoded += Array("=\r\n".utf8)
+            if column + width > (isLast ? maxLineLength : maxLineLength - 1) {
+                encoded += "=\r\n".utf8
                 column = 0
             }
-            encoded += piece
-            column += piece.count
+            if isPlain { encoded.append(byte) } else { encoded += ("=" + hexadecimal(byte)).utf8 }
+            column += width
         }
     }
 
-    /// Encodes one byte. A trailing space may be lost in transit, and a leading dot has a special meaning in SMTP, so
-    /// both are escaped.
-    private static func piece(_ byte: UInt8, isFirst: Bool, isLast: Bool) -> [UInt8] {
-        let isPlain =
-            switch byte {
-            case UInt8(ascii: " "): !isLast
-            case UInt8(ascii: "."): !isFirst
-            case UInt8(ascii: "="): false
-            default: 0x21...0x7E ~= byte
-            }
-        return isPlain ? [byte] : Array(("=" + hexadecimal(byte)).utf8)
+    /// Whether a byte needs no escaping. A trailing space may be lost in transit, and a leading dot has a special
+    /// meaning in SMTP, so both are escaped.
+    private static func isPlain(_ byte: UInt8, isFirst: Bool, isLast: Bool) -> Bool {
+        switch byte {
+        case UInt8(ascii: " "): !isLast
+        case UInt8(ascii: "."): !isFirst
+        case UInt8(ascii: "="): false
+        default: 0x21...0x7E ~= byte
+        }
     }
 
     /// Formats a byte as two uppercase hexadecimal digits.

@@ -44,21 +44,22 @@ package struct LocalizedFormatter: Sendable {
 
     // MARK: Dates
 
-    private static let months = (
-        english: "January February March April May June July August September October November December",
-        spanish: "enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre"
-    )
-    private static let weekdays = (
-        english: "Monday Tuesday Wednesday Thursday Friday Saturday Sunday",
-        spanish: "lunes martes miércoles jueves viernes sábado domingo"
-    )
+    private static let months = [
+        ("January", "enero"), ("February", "febrero"), ("March", "marzo"), ("April", "abril"), ("May", "mayo"),
+        ("June", "junio"), ("July", "julio"), ("August", "agosto"), ("September", "septiembre"),
+        ("October", "octubre"), ("November", "noviembre"), ("December", "diciembre"),
+    ]
+    private static let weekdays = [
+        ("Monday", "lunes"), ("Tuesday", "martes"), ("Wednesday", "miércoles"), ("Thursday", "jueves"),
+        ("Friday", "viernes"), ("Saturday", "sábado"), ("Sunday", "domingo"),
+    ]
 
-    private func word(_ index: Int, of words: (english: String, spanish: String)) -> String {
-        String((isSpanish ? words.spanish : words.english).split(separator: " ")[index])
+    private func localized(_ word: (english: String, spanish: String)) -> String {
+        isSpanish ? word.spanish : word.english
     }
 
     /// The name of a month from 1 to 12.
-    package func name(ofMonth month: Int) -> String { word(month - 1, of: Self.months) }
+    package func name(ofMonth month: Int) -> String { localized(Self.months[month - 1]) }
 
     /// The numbers of the months (1 to 12), by their lower-case names in both languages.
     package static let monthNumbers = Dictionary(
@@ -71,7 +72,7 @@ package struct LocalizedFormatter: Sendable {
 
     /// `Monday, 21 December 2026`
     package func long(_ day: Day) -> String {
-        "\(word(day.weekday, of: Self.weekdays)), \(date(day))"
+        "\(localized(Self.weekdays[day.weekday])), \(date(day))"
     }
 
     /// `Monday, 21 December 2026, 09:30 (UTC−5)`
