@@ -1,24 +1,42 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import Logging
 import Synchronization
 
 extension BrokerAccess {
-    /// A job that redeclares or checks parts of the topology, in case somebody has deleted them. Each service is
-    /// responsible for the bindings of its own queues. A deleted queue is noticed by its consumer instead. The job
-    /// pauses after each part, so that the broker can do other work.
+    /// A job that checks the shared exchanges and queues, in case somebody has deleted them. A service's own deleted
+    /// queue is noticed by its consumer instead.
     var topologyJob: BackgroundJob {
-        let own = Set(consumers.map(\.queue))
-        let shared = Set(watchesSharedParts ? service.topology.sharedParts.map(\.name) : [])
+        let parts = watchesSharedParts ? service.topology.parts.filter { sharedNames.contains($0.name) } : []
+        return BackgroundJob("topology declaration", every: .seconds(28)) { await refresh(parts) }
+    }
+
+    /// A job that declares the bindings of the service's own queues again, because AMQP cannot check a binding.
+    ///
+    /// RabbitMQ 3 only reads its metadata for such a declaration. RabbitMQ 4 can write and flush it, so the job runs only
+    /// once an hour there. A new connection, a deleted queue or exchange, and a returned message also restore all bindings.
+    var bindingsJob: BackgroundJob {
+        let destinations = Set(consumers.map(\.queue)).union(watchesSharedParts ? sharedNames : [])
         let parts = service.topology.parts.filter { part in
-            guard case .binding(let binding) = part else { return shared.contains(part.name) }
-            return own.contains(binding.destination) || shared.contains(binding.destination)
+            if case .binding(let binding) = part { destinations.contains(binding.destination) } else { false }
         }
-        return BackgroundJob("topology declaration", every: .seconds(28)) {
-            for part in parts {
-                await inspector.refresh(part)
-                guard (try? await Task.sleep(for: .milliseconds(10))) != nil else { return }
-            }
+        let lastRun = Locked(ContinuousClock.now)
+        return BackgroundJob("binding declaration", every: .seconds(28)) {
+            let isFree = await inspector.connection.perform { _, connection in connection.majorVersion < 4 } ?? false
+            guard isFree || lastRun.withLock({ .now - $0 >= .seconds(3_600) }) else { return }
+            await refresh(parts)
+            lastRun.withLock { $0 = .now }
+        }
+    }
+
+    private var sharedNames: Set<String> { Set(service.topology.sharedParts.map(\.name)) }
+
+    /// Pauses after each part, so that the broker can do other work.
+    private func refresh(_ parts: [TopologyDeclaration.Part]) async {
+        for part in parts {
+            await inspector.refresh(part)
+            guard (try? await Task.sleep(for: .milliseconds(10))) != nil else { return }
         }
     }
 

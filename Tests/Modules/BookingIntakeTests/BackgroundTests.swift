@@ -87,6 +87,28 @@ struct BackgroundTests {
         }
     }
 
+    @Test("reads the bookings for a checkpoint only after a change")
+    func cachedChecksums() async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            try await intake.book(request)
+            let cache = ChecksumCache(store: intake.store)
+            #expect(try await cache.checksums(ofChunks: [0]).map(\.cancelled) == [0])
+            try await intake.handle(request.cancellation)
+            #expect(try await cache.checksums(ofChunks: [0]).map(\.cancelled) == [1])
+
+            // Without this column the checksums cannot be computed. PostgreSQL's late count of rows can still
+            // invalidate the cache, in which case the checksums are computed again.
+            try await eventually("the checksums come from the cache") {
+                _ = try await cache.checksums(ofChunks: [0])
+                try await intake.execute("ALTER TABLE bookings RENAME passenger_age TO hidden")
+                let cached = try? await cache.checksums(ofChunks: [0])
+                try await intake.execute("ALTER TABLE bookings RENAME hidden TO passenger_age")
+                return cached?.map(\.cancelled) == [1]
+            }
+        }
+    }
+
     @Test("publishes one checkpoint of the decided bookings per interval, and none while stats is behind")
     func checkpoints() async throws {
         try await Intake.with { intake in

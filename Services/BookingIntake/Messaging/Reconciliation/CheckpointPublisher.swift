@@ -7,10 +7,17 @@ struct CheckpointPublisher: Sendable {
     let store: BookingStore
     /// The time between checkpoints, across all replicas.
     let interval: Duration
+    private let cache: ChecksumCache
 
     /// The maximum number of gaps in a checkpoint. Older gaps are omitted, because the events of their bookings arrived
     /// long ago.
     private static let maxGaps = 8
+
+    init(store: BookingStore, interval: Duration) {
+        self.store = store
+        self.interval = interval
+        cache = ChecksumCache(store: store)
+    }
 
     /// Publishes a checkpoint if one is due.
     func runOnce(_ broker: any BackgroundBroker) async throws {
@@ -21,11 +28,9 @@ struct CheckpointPublisher: Sendable {
         else { return }
         let last = try await store.lastBooking()
         let newest = last / SettledChunk.size
-        var chunks = [try await store.checksums(ofChunk: newest)]
         let gaps = try await store.gaps()
-        if let other = Self.chunk(forCheckpoint: number, below: newest, gaps) {
-            chunks.append(try await store.checksums(ofChunk: other))
-        }
+        let older = Self.chunk(forCheckpoint: number, below: newest, gaps)
+        let chunks = try await cache.checksums(ofChunks: [newest, older].compactMap(\.self))
         let loss = try await store.incidents().loss
         // The backlog must be read after the database. An empty backlog then implies that all bookings in the checksums
         // have been counted.
