@@ -31,8 +31,8 @@ declare_parts() {
     part ci faults debug - "Services killed at crash points" \
         chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
     part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
-    part ci examples release examples,contract "The live contract, permissions, the examples and SQL plans" \
-        python_tests Live Examples Statements
+    part ci examples release examples,contract "The live contract, the examples, SQL plans, priorities and mails" \
+        python_tests Live Examples Statements Checkout
     part ci examples debug modules "The manual's Swift code and the library's DocC catalogues" python_tests Library
     part ci releases release examples "The commands, library and stored data of every release" python_tests Releases
     part ci chart none chart "The chart, the manifests, the alert rules and the dashboards" python_tests Chart

@@ -16,8 +16,9 @@ extension BookingClient {
     public func request(
         _ body: [UInt8], requestID: String, timeout: Duration
     ) async throws(ClientError) -> [UInt8] {
-        let message = ClientMessage(
+        var message = ClientMessage(
             RoutingKey.bookingRequest, body, messageID: requestID, correlationID: UUID().uuidString.lowercased())
+        message.isInteractive = true
         let pending = PendingQuery(message, isAwaited: Self.isFinal)
         let polling = Task {
             while (try? await Task.sleep(for: .seconds(1))) != nil {
@@ -38,7 +39,10 @@ extension BookingClient {
     /// - Returns: the body of a `GroupAnswer`, or a refusal with `"ok": false`.
     /// - Throws: the errors of ``request(_:requestID:timeout:)``.
     public func requestGroup(_ body: [UInt8], timeout: Duration) async throws(ClientError) -> [UInt8] {
-        try await ask(RoutingKey.bookingGroup, body, timeout: timeout, takes: Self.hasNoPendingBooking)
+        let id = UUID().uuidString.lowercased()
+        var message = ClientMessage(RoutingKey.bookingGroup, body, messageID: id, correlationID: id)
+        message.isInteractive = true
+        return try await reply(to: PendingQuery(message, isAwaited: Self.hasNoPendingBooking), timeout: timeout)
     }
 
     /// Whether a reply is final: the booking is no longer pending.

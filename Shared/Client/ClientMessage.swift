@@ -19,8 +19,14 @@ public struct ClientMessage: Sendable {
     public var correlationID: String?
     /// The AMQP headers, such as a W3C `traceparent`.
     public var headers: AMQPTable = [:]
+    /// Whether a person waits for the outcome of this `booking.request` or `booking.group`. From RabbitMQ 4 on, such a
+    /// message passes the queued messages of a bulk load. Other commands ignore this property, to keep their order.
+    public var isInteractive = false
     /// The original message, if this message is forwarded unchanged.
     private var forwarded: AMQPMessage?
+
+    /// The lowest AMQP priority that quorum queues deliver before messages without a priority.
+    private static let interactivePriority: UInt8 = 5
 
     /// Creates a message, by default for the exchange `bookings`. If `messageID` is nil, a UUID is generated.
     public init(
@@ -65,6 +71,8 @@ public struct ClientMessage: Sendable {
             message.correlationID = correlationID
             message.replyTo = replyTo
             message.appID = appID
+            let mayPass = [RoutingKey.bookingRequest, RoutingKey.bookingGroup].contains(routingKey)
+            if isInteractive, mayPass { message.priority = Self.interactivePriority }
         }
         return Publication(message, to: exchange, routingKey: routingKey)
     }

@@ -22,18 +22,20 @@ class Shop:
         self.replies: str = self.channel.queue_declare("", exclusive=True).method.queue
         self.outcomes = f"{self.name}.outcomes"
 
-    def publish(self, key: str, body: str, identity: str, reply_to: str) -> None:
+    def publish(self, key: str, body: str, identity: str, reply_to: str, priority: int | None = None) -> None:
         """Returns when the broker has the message."""
         properties = pika.BasicProperties(
             content_type="application/json", delivery_mode=2, message_id=identity, correlation_id=identity,
-            reply_to=reply_to, user_id=self.name)
+            reply_to=reply_to, user_id=self.name, priority=priority)
         self.channel.basic_publish("bookings", key, body.encode(), properties, mandatory=True)
 
     def ask(self, key: str, body: dict[str, Any]) -> dict[str, Any]:
         """Returns the final reply. A reply can be lost, so the same message is sent again after a timeout."""
         identity = str(uuid.uuid4())
+        # A customer is waiting, so a booking passes any bulk load. Other commands must have no priority.
+        priority = 5 if key in ("booking.request", "booking.group") else None
         for _ in range(10):
-            self.publish(key, json.dumps(body), identity, self.replies)
+            self.publish(key, json.dumps(body), identity, self.replies, priority)
             for _, properties, answer in self.channel.consume(self.replies, auto_ack=True, inactivity_timeout=5):
                 if answer is None:
                     break

@@ -5,6 +5,8 @@ import CarameloAMQP
 /// With fair queuing, publishers are served round-robin. Each delivery belongs to the *round* after its publisher's
 /// previous delivery, and the rounds are handled in order. A publisher without waiting deliveries joins the current
 /// round.
+///
+/// Without fair queuing, interactive deliveries form a round before all other deliveries.
 struct WaitingDeliveries {
     private let usesFairQueuing: Bool
     private var entries: [(round: Int, delivery: Delivery)] = []
@@ -21,17 +23,27 @@ struct WaitingDeliveries {
     var all: [Delivery] { entries.map(\.delivery) }
 
     mutating func append(_ deliveries: [Delivery]) {
-        if usesFairQueuing { deliveries.forEach { insert($0) } } else { entries += deliveries.map { (0, $0) } }
+        for delivery in deliveries {
+            if usesFairQueuing {
+                insertFairly(delivery)
+            } else {
+                insert(delivery, inRound: delivery.isInteractive ? 0 : 1)
+            }
+        }
     }
 
-    private mutating func insert(_ delivery: Delivery) {
+    private mutating func insertFairly(_ delivery: Delivery) {
         let publisher = delivery.fairQueuingKey
         let current = entries.first?.round ?? 0
         let round = lastRounds[publisher].map { $0 + 1 } ?? current
         lastRounds[publisher] = round
+        insert(delivery, inRound: round)
+        bytes += delivery.size
+    }
+
+    private mutating func insert(_ delivery: Delivery, inRound round: Int) {
         let endOfRound = entries.lastIndex { $0.round <= round }.map { $0 + 1 } ?? 0
         entries.insert((round, delivery), at: endOfRound)
-        bytes += delivery.size
     }
 
     /// Removes and returns the next deliveries, up to `limit`.

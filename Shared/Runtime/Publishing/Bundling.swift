@@ -2,21 +2,27 @@ import CarameloAMQP
 import CarameloContract
 
 extension OutgoingMessage {
-    /// Packs the messages for our own services into as few bundles as possible.
+    /// Packs the messages for our own services into as few bundles as possible. Events with a priority get bundles of
+    /// their own.
     static func bundles(of messages: [OutgoingMessage]) -> [OutgoingMessage] {
         let events = Dictionary(grouping: messages.filter(\.isBundled), by: \.routingKey)
-        return events.sorted { $0.key < $1.key }.flatMap { key, events in bundles(of: events, key) }
+        return events.sorted { $0.key < $1.key }.flatMap { key, events in
+            bundles(of: events.filter { $0.message.priority != nil }, key)
+                + bundles(of: events.filter { $0.message.priority == nil }, key)
+        }
     }
 
     private static func bundles(of events: [OutgoingMessage], _ event: String) -> [OutgoingMessage] {
         // A single event needs no bundle.
         let messages =
-            events.count == 1
-            ? [events[0].internalMessage]
+            events.count <= 1
+            ? events.map(\.internalMessage)
             : Bundle.encode(events.map(Bundle.Part.init)).map { body in
-                AMQPMessage(
+                var bundle = AMQPMessage(
                     json: body, type: event, id: MessageID.random(),
                     time: events.compactMap(\.message.timestamp).min() ?? 0)
+                bundle.priority = events[0].message.priority
+                return bundle
             }
         return messages.map {
             OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(event), message: $0)

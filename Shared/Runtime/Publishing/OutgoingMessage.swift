@@ -60,13 +60,13 @@ package final class OutgoingMessage: Sendable {
     }
 
     /// The message in the form that is published. The sender's priority is removed, because RabbitMQ 4 would reorder
-    /// our queues by it. A dead letter keeps its priority.
+    /// our queues by it. Only dead letters and the bundles of interactive bookings keep their priority.
     /// - Parameters:
     ///   - appID: the `app_id` to use if the message has none.
     ///   - isProbe: whether to set the mandatory flag regardless of ``isMandatory``; see ``SubscriberTracker``.
     func publication(by appID: String, isProbe: Bool = false) -> Publication {
         var sent = message
-        if exchange != Exchange.deadLetters { sent.priority = nil }
+        if exchange != Exchange.deadLetters, exchange != Exchange.eventBundles { sent.priority = nil }
         if sent.appID == nil { sent.appID = appID }
         sent.fitProperties()
         return Publication(sent, to: exchange, routingKey: routingKey, isMandatory: isMandatory || isProbe)
@@ -89,6 +89,9 @@ package final class OutgoingMessage: Sendable {
             json: JSON.encode(event), type: event.event, id: event.eventID, time: event.occurredAt.unixSeconds)
         message.correlationID = cause?.message.correlationID
         if let traceparent = cause?.traceparent { message.headers["traceparent"] = traceparent }
+        if let cause, cause.isInteractive, Delivery.prioritizedKeys.contains(event.event) {
+            message.priority = cause.message.priority
+        }
         return OutgoingMessage(
             to: exchange, event.event, isMandatory: false, isBundled: isConsumedInternally,
             internalBody: internalEvent.map { JSON.encode($0) }, message)

@@ -51,9 +51,14 @@ func (s *shop) ask(key string, message any) reply {
 
 // publish returns when a queue has accepted the message.
 func (s *shop) publish(key, id string, body []byte) {
+	// A customer is waiting, so a booking passes any bulk load. Other commands must have no priority, which is the value 0.
+	var priority uint8
+	if key == "booking.group" {
+		priority = 5
+	}
 	check(s.channel.PublishWithContext(context.Background(), "bookings", key, true /* mandatory */, false, amqp.Publishing{
 		ContentType: "application/json", DeliveryMode: amqp.Persistent, MessageId: id, CorrelationId: id,
-		ReplyTo: s.replyQueue, UserId: s.name, Body: body,
+		ReplyTo: s.replyQueue, UserId: s.name, Priority: priority, Body: body,
 	}))
 	select {
 	case confirm, open := <-s.confirms:

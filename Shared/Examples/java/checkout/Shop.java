@@ -66,8 +66,10 @@ class Shop {
 
     /** Returns when a queue has accepted the message. */
     private void publish(String key, String id, String body) throws Exception {
+        // A customer is waiting, so a booking passes any bulk load. Other commands must have no priority.
+        Integer priority = key.equals("booking.group") ? 5 : null;
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder().contentType("application/json")
-                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyQueue).userId(name).build();
+                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyQueue).userId(name).priority(priority).build();
         boolean mandatory = true;
         channel.basicPublish("bookings", key, mandatory, properties, body.getBytes(StandardCharsets.UTF_8));
         // A return arrives before its confirm.
