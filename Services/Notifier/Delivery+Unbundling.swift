@@ -25,6 +25,16 @@ extension Delivery {
         return OutgoingMessage(to: "", routingKey: target ?? queue, message: message)
     }
 
+    /// Returns each event of a trip's mail as a separate message for this queue.
+    func split(_ mail: TripMail) -> [OutgoingMessage] {
+        mail.events.map { event in
+            var message = unbundled().message
+            (message.body, message.type, message.messageID) = (JSON.encode(event), event.event, event.eventID)
+            message.headers[FailureHeader.routingKey] = .text(event.event)
+            return OutgoingMessage(to: "", routingKey: queue, message: message)
+        }
+    }
+
     /// The disposition for a mail that has not been tried yet. It uses no attempt, and preserves ``mayHaveBeenSent``.
     var requeued: Disposition { isRedelivered ? .done([unbundled()]) : .requeue }
 

@@ -18,10 +18,8 @@ enum Lookup: Sendable {
 /// notifier's interface to booking-intake and the broker. notifier stores nothing itself: it queries the state of
 /// bookings, and publishes its results.
 protocol Intake: Sendable {
-    /// Queries the current state of a booking.
-    /// - Parameter tripAt: if set, the result includes the booking's `trip`, and describes the booking's latest event
-    ///   up to this time.
-    func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup
+    /// Queries the current state of bookings, and returns a result for each lookup.
+    func lookUp(_ lookups: [BookingLookup]) async -> [Lookup]
     /// - Returns: false if publishing has failed and must be retried.
     func publish(_ reports: MailReports) async -> Bool
     /// - Returns: false if publishing has failed and must be retried.
@@ -29,14 +27,16 @@ protocol Intake: Sendable {
 }
 
 extension Intake {
-    func booking(_ requestID: String) async -> Lookup { await booking(requestID, tripAt: nil) }
+    func booking(_ requestID: String, tripAt: Timestamp? = nil) async -> Lookup {
+        await lookUp([BookingLookup(requestID, tripAt: tripAt)])[0]
+    }
 }
 
 /// The implementation of ``Intake`` that uses the broker. It has its own connections, so that its failures do not
 /// affect the consumers of mails.
 final class RemoteIntake: Intake {
     private let queries: QueryClient
-    private let breaker: CircuitBreaker
+    private let batcher: LookupBatcher
     /// Reports have their own connection, because the broker closes the channel if it refuses a report.
     private let reports: BookingClient
     private let logger: Logger
@@ -47,28 +47,18 @@ final class RemoteIntake: Intake {
     private static let pauseAfterRefusal = Duration.seconds(60)
 
     init(_ service: ServiceContext) {
-        breaker = CircuitBreaker(pause: .seconds(10), pauseAfterRefusal: Self.pauseAfterRefusal) { error in
+        let breaker = CircuitBreaker(pause: .seconds(10), pauseAfterRefusal: Self.pauseAfterRefusal) { error in
             service.logger.warning(
                 "query.booking was refused or timed out: mails may be outdated, or go to erased customers",
                 metadata: ["error": "\(error)"])
         }
         queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
+        batcher = LookupBatcher(queries, breaker: breaker)
         reports = BookingClient(service.name, of: service)
         logger = service.logger
     }
 
-    func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup {
-        var query = BookingQuery(requestID: requestID)
-        if tripAt != nil { query.withTrip = true }
-        query.tripAt = tripAt
-        return switch await queries.ask(query) {
-        case .success(.decided(let booking)): .found(booking)
-        case .success(.pending): .lost
-        case .failure(.rejected(let reply)): reply.code == .notFound ? .lost : .refused
-        case .failure(.unanswered(.refused)): .refused
-        case .failure: .unavailable(for: Task.isCancelled ? .zero : breaker.outageDuration())
-        }
-    }
+    func lookUp(_ lookups: [BookingLookup]) async -> [Lookup] { await batcher.lookUp(lookups) }
 
     func publish(_ mails: MailReports) async -> Bool {
         guard reportsPausedUntil.withLock({ $0 <= .now }) else { return false }

@@ -31,6 +31,8 @@ struct Notification: Sendable {
     var members: [Notification] = []
     /// In a mail about a trip, the bookings that the mail is not about.
     var others = OtherBookings()
+    /// The events that share this event's mail, if booking-intake has sent them together.
+    var tripMail: TripMail?
     /// Why the event needs no mail; nil if it needs a mail.
     var skipReason: String?
 
@@ -82,9 +84,7 @@ extension Notification {
             id: change.eventID, kind: .change(change.reason), occurredAt: change.occurredAt, booking: booking,
             before: change.before)
         notification.before.language = nil
-        if !change.changed.isEmpty, change.changed.allSatisfy(["phone", "language"].contains) {
-            notification.skipReason = "only the phone number or the language has changed"
-        }
+        if !change.isMailed { notification.skipReason = "only the phone number or the language has changed" }
         return notification
     }
 
@@ -115,13 +115,18 @@ extension Notification {
         case RoutingKey.customerRegistered:
             self = .welcome(try CustomerRegistered(bodyOf: delivery))
         case RoutingKey.bookingChanged:
-            let change = try BookingChanged(bodyOf: delivery)
+            let change = try JSON.decode(BookingChanged.self, from: delivery.body, limit: TripMail.maxBodySize)
             guard change.reason.rawValue == change.rawReason else { throw Self.unknown(reason: change.rawReason) }
             self = .change(change)
         case RoutingKey.mailRequested: self = .resent(try JSON.decode(MailRequest.self, from: delivery.body))
         case FollowUp.routingKey: self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body))
-        default: self = .outcome(try BookingOutcome(bodyOf: delivery))
+        default: self = .outcome(try JSON.decode(BookingOutcome.self, from: delivery.body, limit: TripMail.maxBodySize))
         }
+        if tripKey != nil { tripMail = try TripMail.read(from: delivery.body) }
+        for event in tripMail == nil ? [self] : [self] + events { try event.validate() }
+    }
+
+    private func validate() throws(Unreadable) {
         // A header line of a mail has at most 998 characters, and the fields of a mail report are limited too.
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {
             throw Unreadable(.unexpectedFields, "an id is empty or too long, or a number is out of range")

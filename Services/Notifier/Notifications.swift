@@ -58,10 +58,11 @@ struct Notifications: Sendable {
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func handle(_ event: ReceivedEvent<Notification>) async throws -> Disposition {
         let (notification, delivery) = (event.message, event.delivery)
+        if notification.booking.isInTripMail == true { return .done() }
         // Rejections and welcome mails have no currency.
         if let code = notification.booking.currency { currencyMismatch.check(code) }
         guard let mailer, notification.email != nil else {
-            return logAndAcknowledge(notification, mail: mailer == nil ? "off" : "no address")
+            return logAndAcknowledge(notification.events, mail: mailer == nil ? "off" : "no address")
         }
         if let skipReason = notification.skipReason {
             return logAndAcknowledge(notification, mail: "left out: " + skipReason)
@@ -75,14 +76,15 @@ struct Notifications: Sendable {
         if delivery.priority == .low, await !backlog.waitUntilDrained() { return delivery.requeued }
         if let disposition = await mailer.postponeIfPaused(notification, of: delivery) { return disposition }
         if let disposition = try await mailTrip(of: notification, delivery, by: mailer) { return disposition }
-        await lastMails.serializer.begin(notification)
-        defer { lastMails.serializer.end(notification) }
+        let key = notification.kind == .welcome ? notification.id : notification.booking.requestID
+        await lastMails.serializer.begin(key, at: notification.occurredAt)
+        defer { lastMails.serializer.end(key) }
         if mailedIDs.contains(notification.id) { return .done() }
         return try await checkAndSend(skippedDepartures.applied(to: notification), of: delivery, by: mailer)
     }
 
     /// Compares the mail with the booking's current state if necessary, and then sends, updates, skips or retries it.
-    private func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
+    func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
         -> Disposition
     {
         guard needsCheck(notification, delivery) else { return try await send(notification, of: delivery, by: mailer) }
@@ -129,7 +131,7 @@ struct Notifications: Sendable {
     }
 
     /// Whether the mail may be outdated or incomplete, so that the booking must be queried before sending.
-    private func needsCheck(_ notification: Notification, _ delivery: Delivery) -> Bool {
+    func needsCheck(_ notification: Notification, _ delivery: Delivery) -> Bool {
         if delivery.isRepeat || delivery.mayHaveBeenSent { return true }
         if notification.isOlder(than: Self.freshMailSeconds) { return true }
         if notification.kind == .welcome { return false }
@@ -159,7 +161,12 @@ struct Notifications: Sendable {
                 lastMails.record(part, sequence: sequence)
             }
             if notification.kind != .welcome {
-                lastMails.checkLater(notification.bookings, ofMail: notification.id)
+                let checks = lastMails.checkLater(notification.bookings, ofMail: notification.id)
+                // A trip is checked at once. A later check would mistake the next command for a change during sending,
+                // and cause a needless follow-up.
+                if !notification.members.isEmpty {
+                    _ = await cancelWhenGracefulShutdown { await followUps.check([checks]) }
+                }
             }
             return logAndAcknowledge(
                 notification, mail: notification.isUpdated ? "sent with the booking's current state" : "sent")
@@ -181,7 +188,11 @@ struct Notifications: Sendable {
     /// Logs a line for each booking that the mail is about.
     /// - Parameter mail: the result, such as `sent`.
     func logAndAcknowledge(_ notification: Notification, mail: String) -> Disposition {
-        for part in notification.parts {
+        logAndAcknowledge(notification.parts, mail: mail)
+    }
+
+    func logAndAcknowledge(_ parts: [Notification], mail: String) -> Disposition {
+        for part in parts {
             logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })
         }
         return .done()

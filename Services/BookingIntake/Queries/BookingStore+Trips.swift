@@ -21,7 +21,7 @@ extension BookingStore {
         let members = trip.filter { $0.email?.lowercased() == address }
         guard members.count > 1 else { return nil }
         let transaction = try await transactionTime(of: booking, upTo: time)
-        let changes = try await changes(of: members.map(\.number), at: transaction)
+        let changes = try await changes(of: members.filter { $0.latestChange != nil }.map(\.number), at: transaction)
         var notices: [Int: TripMember.Notice] = [:]
         for member in members {
             notices[member.number] = member.notice(at: transaction, changes: changes[member.number] ?? [])
@@ -56,6 +56,7 @@ extension BookingStore {
 
     /// The mailed changes of one transaction, oldest first, by booking number.
     private func changes(of numbers: [Int], at time: Timestamp) async throws -> [Int: [StoredChange]] {
+        if numbers.isEmpty { return [:] }
         let rows = try await run(
             """
             SELECT booking_number, change, \(milliseconds: "changed_at") AS changed_ms, epoch, reason, details, origin,

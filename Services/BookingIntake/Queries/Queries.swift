@@ -13,7 +13,7 @@ struct Queries: Sendable {
 
     var handlers: [Handler] {
         [
-            Handler(batches: \.queryBooking, currentBookings),
+            Handler(batches: \.queryBooking, BookingLookups(store: store).handle),
             Handler(\.queryBookings, bookings),
             Handler(\.queryTrip) { $0.reply(ifFound: try await store.trip($0.message, for: $0.publisher)) },
             Handler(\.querySales, sales),
@@ -41,23 +41,6 @@ struct Queries: Sendable {
             },
             Handler(\.querySettled, checksums),
         ]
-    }
-
-    private func currentBookings(_ batch: [Received<BookingQuery>]) async throws -> [Disposition] {
-        let found = try await store.bookings(where: "request_id = ANY(\(batch.map(\.message.requestID))::text[])")
-        let bookings = Dictionary(found.map { ($0.requestID, $0) }) { first, _ in first }
-        var dispositions: [Disposition] = []
-        for query in batch { dispositions.append(try await disposition(on: query, bookings[query.message.requestID])) }
-        return dispositions
-    }
-
-    private func disposition(on query: Received<BookingQuery>, _ booking: StoredBooking?) async throws -> Disposition {
-        let isVisible = query.publisher == nil || booking?.publisher == query.publisher
-        if isVisible, query.message.withTrip == true, let booking, case .decided(var outcome) = booking.reply {
-            outcome.trip = try await store.tripMembers(of: booking, at: query.message.tripAt)
-            return query.reply(outcome)
-        }
-        return query.reply(ifFound: isVisible ? booking?.reply : nil)
     }
 
     private func bookings(_ query: Received<BookingsQuery>) async throws -> Disposition {

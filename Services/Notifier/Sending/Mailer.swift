@@ -51,7 +51,7 @@ final class Mailer: Sendable {
         let pause = await settings.server.pause(
             for: address, priority: delivery.priority, wasThrottled: delivery.wasThrottled)
         if pause <= min(SMTPClient.maxPause, delivery.allowedWait) { return nil }
-        return retryQueues.postpone(delivery, for: .throttling, pause: pause)
+        return retryQueues.postpone(delivery, pause: pause)
     }
 
     /// Applies the hourly limit, and sends the mail if the limit allows it.
@@ -107,11 +107,11 @@ final class Mailer: Sendable {
             reports.add(notification, reason: nil)
             return .sent
         case .notSent: return .notSent
-        case .withheld: return .postponed(retryQueues.postpone(delivery, for: .throttling))
+        case .withheld: return .postponed(retryQueues.postpone(delivery))
         case .throttled(let reply, _):
-            let wait = delivery.timeWaited(for: .throttling) ?? .zero
+            let wait = delivery.throttledTime ?? .zero
             if wait > Self.deferralReportDelay { reports.add(notification, reason: MailReporter.deferredReason) }
-            if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery, for: .throttling)) }
+            if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery)) }
             return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
         case .deferred(let reply):
             return deferred(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")

@@ -29,7 +29,8 @@ struct FollowUps: Sendable {
     private let lastMails: LastMails
     private let intake: any Intake
 
-    private static let maxConcurrentChecks = 16
+    /// The number of mails that are checked together. The checks before sending wait behind no more than these.
+    private static let batchSize = 48
 
     init(_ lastMails: LastMails, intake: any Intake) {
         self.lastMails = lastMails
@@ -39,23 +40,23 @@ struct FollowUps: Sendable {
     /// Runs the pending checks once. Mails that cannot be checked at the moment are kept for the next call.
     func check() async {
         var rest = lastMails.pendingChecks[...]
-        while !rest.isEmpty {
-            let mails = rest.prefix(Self.maxConcurrentChecks)
-            rest = rest.dropFirst(Self.maxConcurrentChecks)
-            let hasSucceeded = await withTaskGroup(of: Bool.self) { group in
-                for mail in mails { group.addTask { await check(mail) } }
-                return await group.allSatisfy { $0 }
-            }
-            guard hasSucceeded else { return }
-        }
+        while !rest.isEmpty, await check(Array(rest.prefix(Self.batchSize))) { rest = rest.dropFirst(Self.batchSize) }
     }
 
-    /// Checks the bookings of one mail. Only the first outdated booking causes a follow-up, because the follow-up shows
-    /// the whole trip.
+    /// Checks some mails, each with the bookings that it has shown.
     /// - Returns: false if booking-intake or the broker is unavailable.
-    private func check(_ mail: [LastMails.PendingCheck]) async -> Bool {
-        for shown in mail {
-            let lookup = await intake.booking(shown.booking.requestID)
+    func check(_ mails: [[LastMails.PendingCheck]]) async -> Bool {
+        var lookups = await intake.lookUp(mails.joined().map { BookingLookup($0.booking.requestID) })[...]
+        for mail in mails {
+            guard await check(mail, against: lookups.prefix(mail.count)) else { return false }
+            lookups = lookups.dropFirst(mail.count)
+        }
+        return true
+    }
+
+    /// Only the first outdated booking of a mail causes a follow-up, because the follow-up shows the whole trip.
+    private func check(_ mail: [LastMails.PendingCheck], against lookups: ArraySlice<Lookup>) async -> Bool {
+        for (shown, lookup) in zip(mail, lookups) {
             if case .unavailable = lookup { return false }
             guard case .found(let booking) = lookup, let followUp = Self.followUp(of: shown, booking) else { continue }
             guard lastMails.isLast(shown) else { return true }

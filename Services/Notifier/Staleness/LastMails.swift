@@ -98,15 +98,18 @@ final class LastMails: Sendable {
     }
 
     /// Schedules the check after sending for the bookings that a mail has shown.
-    func checkLater(_ bookings: [BookingOutcome], ofMail id: String) {
+    /// - Returns: the scheduled checks.
+    @discardableResult
+    func checkLater(_ bookings: [BookingOutcome], ofMail id: String) -> [PendingCheck] {
         let now = Timestamp.now
-        state.withLock { state in
+        return state.withLock { state in
             for booking in bookings {
                 // Rejections and cancellations are final, so they need no check.
                 let isKept = booking.status == .confirmed && state.pendingChecks.count < Self.capacity
                 state.pendingChecks[booking.requestID] =
                     isKept ? PendingCheck(mailID: id, booking: booking, sentAt: now) : nil
             }
+            return bookings.compactMap { state.pendingChecks[$0.requestID] }
         }
     }
 
@@ -130,15 +133,6 @@ final class LastMails: Sendable {
     func isLast(_ mail: PendingCheck) -> Bool {
         let requestID = mail.booking.requestID
         return state.withLock { $0.pendingChecks[requestID]?.sentAt == mail.sentAt } && serializer.isIdle(requestID)
-    }
-
-    /// Removes the bookings of a mail from ``pendingChecks``.
-    func completeCheck(_ bookings: [BookingOutcome], ofMail id: String) {
-        state.withLock { state in
-            for booking in bookings where state.pendingChecks[booking.requestID]?.mailID == id {
-                state.pendingChecks[booking.requestID] = nil
-            }
-        }
     }
 
     /// Removes one booking from ``pendingChecks``, unless a later mail has shown it again.

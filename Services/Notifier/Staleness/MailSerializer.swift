@@ -16,11 +16,9 @@ final class MailSerializer: Sendable {
     /// How long a mail waits for other mails about the same booking before it proceeds anyway.
     private static let timeout = Duration.seconds(5)
 
-    /// Waits until the earlier mails about the booking are done. Call `end` afterwards. A welcome mail does not wait.
-    func begin(_ notification: Notification) async {
-        guard notification.kind != .welcome else { return }
-        let key = notification.booking.requestID
-        let time = notification.occurredAt
+    /// Waits until the earlier mails with this key are done. Call `end` afterwards.
+    /// - Parameter time: the time of the mail's event.
+    func begin(_ key: String, at time: Timestamp) async {
         let deadline = ContinuousClock.now + Self.timeout
         queues.withLock { $0[key, default: Queue()].waiting.append(time) }
         while true {
@@ -37,20 +35,6 @@ final class MailSerializer: Sendable {
             if hasBegun { return }
             try? await Task.sleep(for: .milliseconds(2))
         }
-    }
-
-    /// Begins a mail without waiting.
-    /// - Returns: false if another mail with this key is in progress or waiting.
-    func beginIfIdle(_ key: String) -> Bool {
-        queues.withLock { queues in
-            guard queues[key] == nil else { return false }
-            queues[key] = Queue(active: 1)
-            return true
-        }
-    }
-
-    func end(_ notification: Notification) {
-        if notification.kind != .welcome { end(notification.booking.requestID) }
     }
 
     func end(_ key: String) {

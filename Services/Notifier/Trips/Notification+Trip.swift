@@ -24,6 +24,14 @@ extension Notification {
     /// latest transaction, and adds a day in case the database's clock is ahead.
     var tripTime: Timestamp { isRepetition ? Timestamp.now.advanced(bySeconds: 86_400) : occurredAt }
 
+    /// A notification for each event in the message.
+    var events: [Notification] {
+        tripMail.map { $0.outcomes.map(Self.outcome) + $0.changes.map(Self.change) } ?? [self]
+    }
+
+    /// Whether ``events`` has all data for the mail.
+    var isWholeTrip: Bool { tripMail?.isWholeTrip == true }
+
     /// A notification for each booking that the mail is about.
     var parts: [Notification] { members.isEmpty ? [self] : members }
 
@@ -38,11 +46,6 @@ extension Notification {
     /// The passenger whom the mail addresses: the first adult, if there is one.
     var addressee: Notification {
         (parts + others.upcoming.map(Self.outcome)).first { !$0.isForChild } ?? parts[0]
-    }
-
-    /// Whether other bookings of the same command may still be waiting for their prices.
-    var awaitsPrices: Bool {
-        kind == .outcome && booking.status != .rejected && !isCausedByAirline
     }
 
     /// Creates the notification for a trip member's event from booking-intake's description of that event.

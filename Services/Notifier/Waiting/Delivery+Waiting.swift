@@ -2,22 +2,17 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// The reason why a mail waits in a retry queue without having failed. The raw value is the name of the header that
-/// records when the wait began.
-enum WaitReason: String {
-    case throttling = "caramelo-throttled-since"
-    /// The mail waits for another event of its trip.
-    case trip = "caramelo-postponed-since"
-}
-
+/// The headers of a throttled mail, which waits in a retry queue without having failed.
 extension Delivery {
+    /// The time at which the mail was first postponed.
+    static let throttledHeader = "caramelo-throttled-since"
     private static let waitHeader = "caramelo-may-wait-until"
     private static let maxWaitMilliseconds: Int64 = 900
 
-    /// The time since the mail was first postponed for this reason; nil if it never was.
-    func timeWaited(for reason: WaitReason) -> Duration? { age(ofHeader: reason.rawValue) }
+    /// The time since the mail was first postponed; nil if it never was.
+    var throttledTime: Duration? { age(ofHeader: Self.throttledHeader) }
 
-    var wasThrottled: Bool { timeWaited(for: .throttling) != nil }
+    var wasThrottled: Bool { throttledTime != nil }
 
     /// How much longer a worker may hold the mail, in order to space throttled attempts evenly.
     ///
@@ -29,10 +24,10 @@ extension Delivery {
     }
 
     /// The event, addressed to a retry queue.
-    func postponed(for reason: WaitReason, by delay: RetrySchedule.Delay) -> OutgoingMessage {
+    func postponed(by delay: RetrySchedule.Delay) -> OutgoingMessage {
         let now = Int64(Timestamp.now.milliseconds)
         var next = unbundled().message
-        if timeWaited(for: reason) == nil { next.headers[reason.rawValue] = .int(now) }
+        if !wasThrottled { next.headers[Self.throttledHeader] = .int(now) }
         // Random, so that mails that were postponed together do not keep returning together.
         let allowedWait = Int64.random(in: 0...Self.maxWaitMilliseconds)
         next.headers[Self.waitHeader] = .int(now + Int64(delay.milliseconds) + allowedWait)

@@ -2,14 +2,13 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Postpones mails in the retry queues without using an attempt.
+/// Postpones throttled mails in the retry queues without using an attempt.
 ///
 /// Each mail that returns from a retry queue costs work. So each retry queue takes a limited number of mails at a time,
 /// and the rest of a large backlog goes to the queues with longer delays.
 final class RetryQueues: Sendable {
     private struct Key: Hashable {
         let queue: String
-        let reason: WaitReason
         let delay: Duration
     }
 
@@ -25,14 +24,14 @@ final class RetryQueues: Sendable {
     /// Returns the disposition that moves the mail to the first suitable retry queue that has room.
     /// - Parameter pause: the known minimum wait. The search begins at the longest delay that does not exceed it.
     func postpone(
-        _ delivery: Delivery, for reason: WaitReason, pause: Duration = .zero, now: ContinuousClock.Instant = .now
+        _ delivery: Delivery, pause: Duration = .zero, now: ContinuousClock.Instant = .now
     ) -> Disposition {
         let delays = schedule.delays
         let shortest = delays.lastIndex { .milliseconds($0.milliseconds) <= pause } ?? 0
         let delay = delays[shortest...].first { delay in
-            reserve(Key(queue: delivery.queue, reason: reason, delay: .milliseconds(delay.milliseconds)), now: now)
+            reserve(Key(queue: delivery.queue, delay: .milliseconds(delay.milliseconds)), now: now)
         }
-        return .done([delivery.postponed(for: reason, by: delay ?? delays[delays.count - 1])])
+        return .done([delivery.postponed(by: delay ?? delays[delays.count - 1])])
     }
 
     /// Reserves room for one mail in a retry queue.

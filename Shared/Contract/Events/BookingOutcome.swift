@@ -121,6 +121,8 @@ public struct BookingOutcome: Event {
     /// The bookings of the trip that are mailed together with this booking. Only the reply to a `query.booking` with
     /// `with_trip` has them.
     package var trip: [TripMember]?
+    /// True in the services' copy of an event that a `TripMail` announces. That copy has no address.
+    package var isInTripMail: Bool?
     /// Encodes the reason `flight_cancelled` in a form that earlier releases can read: see ``forServices``.
     private var isFlightCancelled: Bool?
 
@@ -238,6 +240,7 @@ public struct BookingOutcome: Event {
         originTimeZone = try members[.originTimeZone]
         destinationTimeZone = try members[.destinationTimeZone]
         trip = try members[.trip]
+        isInTripMail = try members[.isInTripMail]
         change = event == RoutingKey.bookingChanged ? nil : try members[.change]
         // Restore the reasons that `forServices` has removed.
         let isFlightCancelled: Bool? = try members[.isFlightCancelled]
@@ -284,6 +287,7 @@ public struct BookingOutcome: Event {
         case originTimeZone = "origin_time_zone"
         case destinationTimeZone = "destination_time_zone"
         case phone, change, trip
+        case isInTripMail = "in_trip_mail"
         case isFlightCancelled = "flight_cancelled"
     }
 }

@@ -8,6 +8,8 @@ public struct BookingQuery: TableMessage {
     /// Makes the trip describe the transaction that caused the booking's latest event up to this time. If the time is
     /// nil, and always in release 0.5, the trip describes only confirmations.
     package var tripAt: Timestamp?
+    /// If set, the reply has the results of these lookups instead. A query with a publisher name ignores this field.
+    package var batch: [BookingLookup]?
 
     /// Creates an empty query. Set ``requestID`` before you send it.
     public init() {}
@@ -20,6 +22,7 @@ public struct BookingQuery: TableMessage {
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("with_trip", \Self.withTrip, Rules.flag),
         MessageField("trip_at", \Self.tripAt, Rules.time),
+        MessageField("batch", list: \Self.batch, .objects(1...BookingLookup.maxBatchSize, each: "with request_id")),
     ]
 }
 

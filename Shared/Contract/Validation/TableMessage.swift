@@ -113,14 +113,25 @@ public struct MessageField<Message>: Sendable {
         self.name = name
         self.property = property
         read = { fields, message in
-            for (index, object) in (fields.required(name, rule) ?? []).enumerated() {
-                var nested = Fields(object, named: Element.fieldNames)
-                message[keyPath: property].append(Element(&nested))
-                fields.report(nested.problems, in: "\(name)[\(index)]")
-            }
+            let objects = fields.required(name, rule) ?? []
+            message[keyPath: property] = fields.elements(objects, of: name)
         }
         write = { try $1.write($0[keyPath: property], as: name) }
         comparisonText = { String(decoding: $0[keyPath: property].flatMap { JSON.encode($0) }, as: UTF8.self) }
+    }
+
+    /// An optional list of objects that have a table of their own.
+    init<Element: FieldTable>(_ name: String, list property: Property<[Element]?>, _ rule: Rule<[JSON.Object]>) {
+        self.name = name
+        self.property = property
+        read = { fields, message in
+            guard let objects = fields.optional(name, rule) else { return }
+            message[keyPath: property] = fields.elements(objects, of: name) as [Element]
+        }
+        write = { if let elements = $0[keyPath: property] { try $1.write(elements, as: name) } }
+        comparisonText = {
+            $0[keyPath: property].map { String(decoding: $0.flatMap { JSON.encode($0) }, as: UTF8.self) }
+        }
     }
 
     /// An optional field with one text, or a list of different texts. A single text is written without a list.
@@ -198,6 +209,19 @@ public struct MessageField<Message>: Sendable {
         read = { if let value = take(&$0) { $1[keyPath: property] = value } }
         write = { try $1.write($0[keyPath: property], as: name) }
         comparisonText = { rule.comparisonText($0[keyPath: property]) }
+    }
+}
+
+extension Fields {
+    /// Parses the objects of the list `name`, and records their problems.
+    fileprivate mutating func elements<Element: FieldTable>(_ objects: [JSON.Object], of name: String) -> [Element] {
+        var elements: [Element] = []
+        for (index, object) in objects.enumerated() {
+            var nested = Fields(object, named: Element.fieldNames)
+            elements.append(Element(&nested))
+            report(nested.problems, in: "\(name)[\(index)]")
+        }
+        return elements
     }
 }
 

@@ -10,29 +10,29 @@ final class IntakeInMemory: Intake {
         var lost: Set<String> = []
         /// The duration of a simulated outage. While it is set, queries and reports fail.
         var outage: Duration?
-        /// The request ids of the only trip. Empty for booking-intake 0.4, which returns no trips.
+        /// The request ids of the only trip.
         var trip: [String] = []
+        /// The members whose latest outcome belongs to a later transaction.
+        var superseded: Set<String> = []
         var queryCount = 0
         var reports: [MailReports] = []
         var followUps: [FollowUp] = []
 
         /// The changes of the transaction that the trip describes; nil if it describes the latest outcomes.
         var changes: [BookingChanged]?
-        /// Whether the trip is as booking-intake 0.5 returns it.
-        var isEarlierRelease = false
 
         func member(_ requestID: String) -> TripMember? {
             guard let booking = bookings[requestID] else { return TripMember(requestID: requestID, state: .pending) }
             let notice = notice(of: booking)
             let isMailed = reports.flatMap(\.mails).contains { $0.id == notice?.eventID && $0.reason == nil }
             var member = TripMember(requestID: requestID, state: isMailed || notice == nil ? .mailed : .unmailed)
-            if isEarlierRelease { return booking.status == .confirmed ? member : nil }
             member.version = booking.version
             member.notice = notice
             return member
         }
 
         private func notice(of booking: BookingOutcome) -> TripMember.Notice? {
+            if superseded.contains(booking.requestID) { return nil }
             guard let changes else { return TripMember.Notice(eventID: booking.eventID) }
             guard let change = changes.first(where: { $0.booking.requestID == booking.requestID }) else { return nil }
             var notice = TripMember.Notice(eventID: change.eventID)
@@ -52,19 +52,28 @@ final class IntakeInMemory: Intake {
 
     func setChanges(_ changes: [BookingChanged]) { state.withLock { $0.changes = changes } }
 
-    func beEarlierRelease() { state.withLock { $0.isEarlierRelease = true } }
+    /// Stores a member's cancellation as the result of a later command.
+    func cancelLater(_ booking: BookingOutcome) {
+        store(booking.cancelled(at: dawn))
+        state.withLock { _ = $0.superseded.insert(booking.requestID) }
+    }
 
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 
     func setOutage(for time: Duration?) { state.withLock { $0.outage = time } }
 
-    func booking(_ requestID: String, tripAt: Timestamp?) -> Lookup {
+    func lookUp(_ lookups: [BookingLookup]) -> [Lookup] { lookups.map { result(of: $0.requestID, tripAt: $0.tripAt) } }
+
+    private func result(of requestID: String, tripAt: Timestamp?) -> Lookup {
         state.withLock { state in
             state.queryCount += 1
             if let outage = state.outage { return .unavailable(for: outage) }
             if state.lost.contains(requestID) { return .lost }
             guard var booking = state.bookings[requestID] else { return .refused }
-            if tripAt != nil, !state.trip.isEmpty { booking.trip = state.trip.compactMap(state.member) }
+            if tripAt != nil, !state.trip.isEmpty {
+                booking.trip = state.trip.filter { state.bookings[$0]?.email ?? booking.email == booking.email }
+                    .compactMap(state.member)
+            }
             return .found(booking)
         }
     }

@@ -22,7 +22,7 @@ struct ThrottledMailTests {
         for (days, expected) in [(4, "done"), (6, "retries_exhausted")] {
             var message = next.message
             let since = Timestamp.now.advanced(bySeconds: -days * 86_400)
-            message.headers[WaitReason.throttling.rawValue] = .int(Int64(since.milliseconds))
+            message.headers[Delivery.throttledHeader] = .int(Int64(since.milliseconds))
             let returned = AMQPDelivery(
                 channel: 1, tag: 1, isRedelivered: false, exchange: "", routingKey: next.routingKey, message: message)
             let disposition = try await notifications(server).disposition(on: Delivery(returned, from: "own", epoch: 1))
@@ -37,7 +37,7 @@ struct ThrottledMailTests {
         let mail = delivery(confirmed())
         func queue(pause: Int = 0, after seconds: Int = 0) -> String? {
             let now = start + .seconds(seconds)
-            return published(queues.postpone(mail, for: .throttling, pause: .seconds(pause), now: now)).first?.exchange
+            return published(queues.postpone(mail, pause: .seconds(pause), now: now)).first?.exchange
         }
         let names = (0...600).map { _ in queue() }
         #expect([99, 100, 599, 600].map { names[$0] } == ["retry.1s", "retry.5s", "retry.5s", "retry.30s"])

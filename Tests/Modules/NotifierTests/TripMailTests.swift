@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import CarameloMailServer
 import CarameloSupport
@@ -30,23 +31,35 @@ struct TripMailTests {
         try mails().map { mail in ["Ana", "Luis", "Eva"].filter { mail.parts[0].text.contains($0) } }
     }
 
-    /// Handles each member's event on a new replica.
-    /// - Returns: the members whose events wait.
-    private func deliver(_ members: Int...) async throws -> [Int] {
-        var waiting: [Int] = []
-        for member in members {
-            let replica = try notifications(server, intake: intake)
-            let disposition = try await replica.disposition(on: delivery(family[member]))
-            await replica.reports.publish()
-            if case .done(let requeued, _) = disposition, requeued.isEmpty { continue }
-            waiting.append(member)
-        }
-        return waiting
+    /// Handles each member's event on a new replica, as if it came from the outbox.
+    private func deliver(_ members: Int...) async throws {
+        for member in members { try await deliver(delivery(family[member])) }
+    }
+
+    /// Handles a message on a new replica.
+    /// - Returns: the messages that the replica publishes.
+    @discardableResult
+    private func deliver(_ message: Delivery) async throws -> [OutgoingMessage] {
+        let replica = try notifications(server, intake: intake)
+        let disposition = try await replica.disposition(on: message)
+        await replica.reports.publish()
+        #expect(summary(disposition) == "done")
+        return published(disposition)
+    }
+
+    /// booking-intake's message for the mail about these confirmations.
+    private func tripMail(_ outcomes: [BookingOutcome], isRedelivered: Bool = false) -> Delivery {
+        var mail = TripMail()
+        mail.outcomes = outcomes
+        mail.isWholeTrip = true
+        return delivery(mail.appended(to: JSON.encode(outcomes[0])), isRedelivered: isRedelivered)
     }
 
     @Test("is one mail with any replicas, order and duplicates")
     func once() async throws {
-        #expect(try await deliver(2, 0, 1, 2, 0) == [2])
+        #expect(try await deliver(tripMail(family)).isEmpty)
+        try await deliver(tripMail(family, isRedelivered: true))
+        try await deliver(2, 0, 1)
         try #require(try names() == [["Ana", "Luis", "Eva"]])
         let mail = try mails()[0]
         #expect(mail.parts[0].text.contains(/(?s)Vuelo OUT.*Luis.*Vuelo BACK.*Ana.*Total: \$ 1\.186\.800/))
@@ -64,13 +77,54 @@ struct TripMailTests {
         #expect(id != parts[0].trip(parts.dropLast(), others: OtherBookings(), checkedAt: dawn).id)
     }
 
-    @Test("reaches the other members if the first member is cancelled, also with booking-intake 0.5")
+    @Test("is sent without a query if it is new, and has the same Message-ID after a query")
+    func newMail() async throws {
+        let outcomes = family.map { member in
+            var outcome = confirmed(member.requestID, number: member.bookingNumber, at: .now.advanced(bySeconds: 3_600))
+            outcome.groupID = "trip"
+            intake.store(outcome)
+            return outcome
+        }
+        intake.setOutage(for: .zero)
+        try await deliver(tripMail(outcomes))
+        intake.setOutage(for: nil)
+        try await deliver(tripMail(outcomes, isRedelivered: true))
+        #expect(try mails().count == 2 && Set(mails().map(\.messageID)).count == 1)
+    }
+
+    @Test("reaches the other members if the first member is cancelled")
     func firstCancelled() async throws {
-        intake.beEarlierRelease()
-        #expect(try await deliver(1, 2) == [1, 2])
-        intake.store(family[0].cancelled(at: dawn))
-        #expect(try await deliver(0, 1, 2).isEmpty)
-        #expect(try names() == [["Ana"], ["Luis", "Eva"]] && mails()[0].subject.hasSuffix("cancelada"))
+        intake.cancelLater(family[0])
+        try await deliver(tripMail(family))
+        #expect(try names() == [["Luis", "Eva"]])
+    }
+
+    @Test("reaches the last member if the other members are cancelled")
+    func lastMember() async throws {
+        for member in family.dropLast() { intake.cancelLater(member) }
+        try await deliver(tripMail(family))
+        #expect(try names() == [["Eva"]])
+    }
+
+    @Test(
+        "is split into its events if the first member has another address, or booking-intake stays unavailable",
+        arguments: [true, false])
+    func split(hasMoved: Bool) async throws {
+        var moved = family[0]
+        moved.email = "other@example.com"
+        if hasMoved { intake.store(moved) } else { intake.setOutage(for: .seconds(31)) }
+        let events = try await deliver(tripMail(family))
+        #expect(events.map(\.message.body) == family.map { JSON.encode($0) })
+        #expect(try mails().isEmpty && events.allSatisfy { $0.routingKey == QueueName.notifications })
+    }
+
+    @Test("is followed up if a replica may have sent it after a member's cancellation")
+    func inDoubt() async throws {
+        intake.cancelLater(family[1])
+        let replica = try notifications(server, intake: intake)
+        _ = try await replica.disposition(on: tripMail(family, isRedelivered: true))
+        await replica.followUps.check()
+        #expect(intake.snapshot.followUps.map(\.booking.requestID) == ["trip.1"])
     }
 
     @Test("announces an earlier departure once, and says what remains booked")
@@ -78,9 +132,7 @@ struct TripMailTests {
         let changes = family.dropFirst().map { $0.change(to: $0.on("OUT", hours: -2), .flightRescheduled) }
         for member in family.dropFirst() { intake.store(member.on("OUT", hours: -2)) }
         intake.setChanges(changes)
-        for change in changes + changes {
-            _ = try await notifications(server, intake: intake).disposition(on: delivery(change))
-        }
+        for change in changes + changes { try await deliver(delivery(change)) }
         try #require(try names() == [["Ana", "Luis", "Eva"]])
         let mail = try mails()[0]
         #expect(mail.subject == "¡SALE ANTES! Reserva 1043 a San Andrés y 1 más: nueva hora de vuelo")
@@ -97,12 +149,12 @@ struct TripMailTests {
         #expect(intake.snapshot.reports.map { $0.mails.map(\.bookingNumber) } == [Array(65...100), Array(1...64)])
     }
 
-    @Test("reaches the other members if booking-intake 0.4 replies for the first member")
-    func mixedReleases() async throws {
+    @Test("reaches the other members after the first member has had a mail of its own")
+    func afterSingleMail() async throws {
         intake.setTrip([])
-        #expect(try await deliver(0).isEmpty)
+        try await deliver(0)
         intake.setTrip(family.map(\.requestID))
-        #expect(try await deliver(1, 2).isEmpty)
+        try await deliver(1, 2)
         try #require(try names() == [["Ana"], ["Ana", "Luis", "Eva"]])
         #expect(try mails()[1].parts[0].text.contains(/(?s)Sus 2 reservas.*Sigue reservado: Vuelo BACK.*Ana/))
     }
@@ -132,7 +184,7 @@ struct TripMailTests {
     @Test("warns if one of its flights was replaced by an earlier flight")
     func moved() async throws {
         intake.store(family[0].moved(from: "LATE", hours: 102))
-        _ = try await deliver(0)
+        try await deliver(0)
         let mail = try #require(try mails().first)
         #expect(mail.subject.hasPrefix("¡SALE ANTES!") && mail.subject.hasSuffix("con cambio de vuelo"))
         #expect(mail.parts[0].text.contains("Vuelo BACK a San Andrés. ATENCIÓN: ahora sale 3 horas ANTES"))
@@ -144,38 +196,10 @@ struct TripMailTests {
         member.heldDepartsAt = evening.advanced(bySeconds: hours * 3_600)
         member.language = "en"
         intake.store(member)
-        _ = try await deliver(0)
+        try await deliver(0)
         let mail = try #require(try mails().first)
         #expect(mail.subject.hasPrefix("EARLIER DEPARTURE!") == (hours > 0) && mail.subject.hasSuffix("confirmed"))
         #expect(mail.parts[0].text.contains("Your flight OUT to San Andrés departs at another time."))
         #expect(mail.parts[0].text.contains("Departure before: Friday, March 14, 2031, \(9 + hours):05 PM"))
-    }
-
-    @Test("lets the other members wait in a retry queue, also while the server is slow")
-    func waiting() async throws {
-        let replica = try notifications(server, intake: intake)
-        #expect(published(try await replica.handle(delivery(family[1]))).map(\.exchange) == ["retry.1s"])
-        try server.allow(0)
-        async let first = replica.disposition(on: delivery(family[0]))
-        try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
-        #expect(published(try await replica.handle(delivery(family[2]))).map(\.exchange) == ["retry.1s"])
-        try server.allow(1)
-        #expect(published(try await first).isEmpty)
-    }
-
-    @Test("waits a limited time for prices and for the first member")
-    func limits() {
-        func plan(after state: TripMember.State, retries: Int, isReplay: Bool = false) -> TripPlan {
-            let trip = [TripMember(requestID: "a", state: state), TripMember(requestID: "b", state: .unmailed)]
-            return TripPlan(for: "b", in: trip, retries: retries, awaitsPrices: true, repeatsFailure: isReplay)
-        }
-        #expect(plan(after: .pending, retries: 2) == .wait(reason: "another booking of the trip is not priced yet"))
-        #expect(plan(after: .pending, retries: 3) == .send(requestIDs: ["b"]))
-        #expect(plan(after: .unmailed, retries: 3) == .wait(reason: "the trip's mail is not sent yet"))
-        #expect(plan(after: .unmailed, retries: 4) == .send(requestIDs: ["a", "b"]))
-        let refused = ["a", "b"].map { TripMember(requestID: $0, state: .failed) }
-        #expect(
-            TripPlan(for: "b", in: refused, retries: 0, awaitsPrices: true, repeatsFailure: false) == .alreadyMailed)
-        #expect(plan(after: .failed, retries: 0, isReplay: true) == .send(requestIDs: ["a", "b"]))
     }
 }

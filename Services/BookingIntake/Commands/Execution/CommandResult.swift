@@ -99,8 +99,10 @@ extension CommandResult {
     func disposition(on delivery: Delivery, store: BookingStore) -> Disposition {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
         if let reply, !reply.ok, !isHarmless { return .reply(delivery, reply) }
-        var messages = store.messages(for: changes, causedBy: delivery)
-        messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery) }
+        let mails = TripMails(outcomesOf: outcomesToPublish, changes: changes, requested: requested)
+        var messages = store.messages(for: changes, causedBy: delivery, mails: mails)
+        messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery, mails: mails) }
+        messages += mails.messages(causedBy: delivery)
         messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }
         var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
         if let exchange {

@@ -47,7 +47,7 @@ extension UnitOfWork {
         }
         // If the commands only free seats, their flights are not locked until the counts are stored.
         if !flights.isEmpty {
-            state.seats = try connection.lockSeats(on: (flights + cancelled.map(\.flightID)).compactMap(\.self))
+            state.seats = try connection.lockSeats(on: (flights + cancelled.map(\.flightID)).compactMap(\.self))()
         }
         state.now = try connection.rows(of: clock)[0].time("now_ms")
     }

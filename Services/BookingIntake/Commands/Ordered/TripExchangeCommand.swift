@@ -32,7 +32,8 @@ struct TripExchangeCommand: OrderedCommand {
 
         let holder = received.publisher ?? received.sender
         let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
-        var sale = try connection.beginSale(to: party, of: work.state.seats, logger: work.logger)
+        let seats = work.state.seats
+        var sale = try connection.beginSale(to: party, of: { seats }, logger: work.logger)
         let isBooked = sale.decide(party, replacing: replaced, keepingFares: message.keepsFare)
         work.state.seats = sale.seats
         try connection.storeExceptSeats(sale)
@@ -75,7 +76,7 @@ struct TripExchangeCommand: OrderedCommand {
         with bookings: [StoredBooking], in work: UnitOfWork, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> ExchangeAnswer {
         if bookings.hasPending {
-            try connection.storeReplyAddresses(ofGroups: [(message.id, delivery, received.ignored)])
+            connection.storeReplyAddresses(ofGroups: [(message.id, delivery, received.ignored)])
         }
         let groupID = work.state.bookings(of: accessSet.writes).first?.groupID
         return try connection.reply(toExchangeOf: bookings, inGroup: groupID, ignoring: received.ignored)

@@ -51,7 +51,7 @@ extension BookingStore {
     /// - Returns: the bookings by delivery id; nil if a request id is known, in which case nothing was stored.
     private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: [StoredBooking]]? {
         try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
-            try connection.execute(script: "SAVEPOINT before_groups")
+            connection.enqueue("SAVEPOINT before_groups")
             let new = try connection.insertGroups(commands)
             if new.isEmpty { return [:] }
             let requests = new.flatMap { command in
@@ -68,11 +68,11 @@ extension BookingStore {
             func members(of command: Groups.Entry) -> [StoredBooking] {
                 command.message.requests.compactMap { bookings[$0.requestID] }
             }
-            try connection.storeMembers(new.flatMap(members))
+            connection.storeMembers(new.flatMap(members))
             for changed in try connection.sellSeats(new.map(members), logger: logger) {
                 bookings[changed.requestID] = changed
             }
-            try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending }.map(\.awaited))
+            connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending }.map(\.awaited))
             return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
         }
     }
@@ -88,7 +88,7 @@ extension BookingStore {
             for (request, booking) in zip(group.requests, bookings) {
                 if try !connection.isDuplicate(request, from: command.sender, of: booking) { return .otherContents }
             }
-            if bookings.hasPending { try connection.storeReplyAddresses(ofGroups: [command.awaited]) }
+            if bookings.hasPending { connection.storeReplyAddresses(ofGroups: [command.awaited]) }
             return .stored(bookings, isNew: false)
         }
     }

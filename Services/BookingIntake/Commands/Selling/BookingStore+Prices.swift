@@ -12,6 +12,8 @@ struct PriceBatchResult: Sendable {
     var confirmed: [Int] = []
     /// The reply addresses that wait for the outcomes, by booking number.
     var replyAddresses: [Int: [ReplyAddress]] = [:]
+    /// The groups and exchanges of the bookings, by id.
+    fileprivate var partialParties: [String: PartialParty] = [:]
 }
 
 extension BookingStore {
@@ -23,11 +25,23 @@ extension BookingStore {
         let promisedResult = try await confirm(promised, lockWait: lockWait)
         result.bookings.merge(promisedResult.bookings) { $1 }
         result.replyAddresses.merge(promisedResult.replyAddresses) { $1 }
+        result.partialParties.merge(promisedResult.partialParties) { $1 }
         result.confirmed += promisedResult.confirmed
         for booking in try await applyRequestedCancellations(Array(result.bookings.values), lockWait: lockWait) {
             result.bookings[booking.number] = booking
         }
         return result
+    }
+
+    /// The groups and exchanges of a batch's bookings, by id. Only exchanges need a further statement.
+    func parties(in result: PriceBatchResult) async throws -> [String: Party] {
+        var parties = result.partialParties.mapValues { $0.completed(with: result.bookings) }
+        for (id, party) in parties {
+            let replacedIDs = party.requested.compactMap(\.booking.replaces)
+            if replacedIDs.isEmpty { continue }
+            parties[id]?.replaced = try await bookings(where: "request_id = ANY(\(replacedIDs)::text[])")
+        }
+        return parties
     }
 
     /// The promised price of a booking that was not confirmed because pricing calculated another total; nil for any
@@ -52,7 +66,9 @@ extension BookingStore {
             distinct.count == 1 ? .confirmOne(distinct[0], sale) : .confirm(distinct, sale)
         return try await inStatements(lockWait: lockWait) { connection throws(PostgresError) in
             var result = PriceBatchResult()
-            for booking in try connection.bookings(returnedBy: confirmation) {
+            let (confirmed, parties) = try connection.confirm(distinct.map(\.bookingNumber), by: confirmation)
+            for party in parties { result.partialParties[party.id] = party }
+            for booking in confirmed {
                 result.bookings[booking.number] = booking
                 result.confirmed.append(booking.number)
             }
@@ -69,7 +85,10 @@ extension BookingStore {
 
     /// Prepares the statements for confirmations, as ``warmUpForRequests()`` does for requests.
     func warmUpForPrices() async {
-        _ = try? await run(.confirmOne(nil, sale))
-        _ = try? await run(.confirm([], sale))
+        for confirmation in [PostgresStatement.confirmOne(nil, sale), .confirm([], sale)] {
+            _ = try? await inStatements { connection throws(PostgresError) in
+                try connection.confirm([], by: confirmation)
+            }
+        }
     }
 }

@@ -58,7 +58,7 @@ extension BookingStore {
             for booking in try connection.sellSeats(parties, logger: logger) {
                 result.bookings[booking.requestID] = booking
             }
-            try connection.storeReplyAddresses(Self.waiting(entries, result))
+            connection.storeReplyAddresses(Self.waiting(entries, result))
             return result
         }
         let isOneStatement = !wantsReplies && !entries.contains(where: \.message.needsSale)

@@ -32,16 +32,19 @@ struct Groups: Sendable {
         if isNew { for booking in bookings { counters.stored(booking, by: delivery) } }
         // As for single requests: a duplicate publishes nothing, because the original does.
         let mustPublish = isNew || delivery.isRepeat
+        let party = Party(id: group.groupID, members: bookings)
+        let decided = Set(bookings.filter { $0.status != .pending }.map(\.number))
+        let mails = TripMails(of: party, published: decided, isFirstPublication: false)
         let messages = bookings.flatMap { booking in
             booking.status == .pending
                 ? [OutgoingMessage.event(booking.accepted, causedBy: delivery)]
-                : booking.events(causedBy: delivery)
+                : booking.events(causedBy: delivery, mails: mails)
         }
         let isDecided = !bookings.hasPending
         // The sender of a new pending group gets its reply later, when the last booking is priced.
         let repliesNow = isDecided || !mustPublish
         return .done(
-            mustPublish ? messages : [],
+            mustPublish ? messages + mails.messages(causedBy: delivery) : [],
             replies: repliesNow
                 ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: command.ignored)) : [])
     }

@@ -21,7 +21,7 @@ struct Holds: Sendable {
         let replies = try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             var holds = try connection.lock(commands, store.sale)
             let replies = commands.map { holds.decide($0.hold, as: $0.key) }
-            try connection.insert(holds: holds.new)
+            connection.insert(holds: holds.new)
             return replies
         }
         return zip(batch, replies).map { command, reply -> Disposition in
@@ -40,9 +40,7 @@ struct Holds: Sendable {
             try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
                 try connection.refuseUnknown(holds: keys)
             }
-            try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
-                try connection.release(holds: keys)
-            }
+            try await store.inTransaction(lockWait: lockWait) { $0.release(holds: keys) }
             return batch.map { $0.reply(CommandReply.done) }
         }.map { $0 ?? .setAside }
     }

@@ -18,37 +18,56 @@ struct Prices: Sendable {
     private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Disposition?] {
         let result = try await store.applyPrices(batch.map(\.message), lockWait: lockWait)
         counters.confirmed(result.confirmed.compactMap { result.bookings[$0] })
-        let groups = Set(result.bookings.values.compactMap(\.booking.partyID))
-        var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0].delivery)
+        let parties = try await store.parties(in: result)
+        let published = Set(result.bookings.values.filter { $0.status != .pending }.map(\.number))
+        let confirmed = Set(result.confirmed)
+        let mails = parties.mapValues { party in
+            let isFirst = party.members.allSatisfy { confirmed.contains($0.number) || !published.contains($0.number) }
+            return TripMails(of: party, published: published, isFirstPublication: isFirst)
+        }
+        var unhandledParties = parties
         let isAnyUnknown = batch.contains { result.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
-        var inOutbox = result.bookings.values.filter { $0.status != .pending }.map(\.booking.number)
-        return batch.map { event -> Disposition in
+        var inOutbox = Array(published)
+        var dispositions: [Disposition] = []
+        for event in batch {
             let (priced, delivery) = (event.message, event.delivery)
             if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
                 logger.warning("received a price for a lost booking", metadata: ["request_id": "\(priced.requestID)"])
-                return .done()
+                dispositions.append(.done())
+                continue
             }
-            guard let booking = result.bookings[priced.bookingNumber], booking.requestID == priced.requestID
-            else { return .retry("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
+            guard let booking = result.bookings[priced.bookingNumber], booking.requestID == priced.requestID else {
+                dispositions.append(
+                    .retry("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored"))
+                continue
+            }
             // The request was inserted between the attempt to confirm it and the lookup, so the price is retried.
-            if booking.status == .pending { return .retry("the booking is still being stored") }
+            if booking.status == .pending {
+                dispositions.append(.retry("the booking is still being stored"))
+                continue
+            }
             logger.debug(
                 "booking settled",
                 metadata: [
                     "request_id": "\(booking.requestID)", "booking_number": "\(booking.number)",
                     "status": "\(booking.status)",
                 ])
+            let partyMails = booking.partyID.flatMap { mails[$0] } ?? TripMails()
             var replies = booking.replies(to: result.replyAddresses[booking.number], causedBy: delivery)
-            var messages = booking.events(causedBy: delivery)
-            // The first disposition carries what concerns the whole batch: the outbox entry and the groups' replies.
+            var messages = booking.events(causedBy: delivery, mails: partyMails)
+            // The first price of a party carries the party's mails and replies.
+            if let id = booking.partyID, let party = unhandledParties.removeValue(forKey: id) {
+                messages += partyMails.messages(causedBy: delivery)
+                replies += try await store.replies(to: party, causedBy: delivery)
+            }
+            // The first price of the batch carries the deletion of the outbox entry.
             if let first = messages.first, !inOutbox.isEmpty {
                 messages[0] = first.then { [inOutbox] in await store.deleteFromOutbox(outcomes: inOutbox) }
+                inOutbox = []
             }
-            replies += groupReplies
-            groupReplies = []
-            inOutbox = []
-            return .done(messages, replies: replies)
+            dispositions.append(.done(messages, replies: replies))
         }
+        return dispositions
     }
 }

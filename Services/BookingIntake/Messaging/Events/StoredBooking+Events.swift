@@ -16,9 +16,10 @@ extension StoredBooking {
     }
 
     /// The events of all outcomes so far, including the events that accompany a confirmation.
-    func events(causedBy cause: Delivery?) -> [OutgoingMessage] {
+    /// - Parameter mails: the caller also publishes these mails.
+    func events(causedBy cause: Delivery?, mails: TripMails = TripMails()) -> [OutgoingMessage] {
         if booking.isRecord { return outcomes.suffix(1).map { .event($0.recorded.inEpoch($0.epoch), causedBy: cause) } }
-        return outcomes.flatMap { events(of: $0, causedBy: cause) } + accompanyingEvents(causedBy: cause)
+        return outcomes.flatMap { events(of: $0, causedBy: cause, mails: mails) } + accompanyingEvents(causedBy: cause)
     }
 
     /// `customer.registered` and `loyalty.awarded`, if they apply to the confirmation.
@@ -35,28 +36,33 @@ extension StoredBooking {
     }
 
     /// The events of the latest outcome alone.
-    func latestEvents(causedBy cause: Delivery) -> [OutgoingMessage] {
+    func latestEvents(causedBy cause: Delivery, mails: TripMails) -> [OutgoingMessage] {
         if booking.isRecord { return events(causedBy: cause) }
-        return outcomes.suffix(1).flatMap { events(of: $0, causedBy: cause) }
+        return outcomes.suffix(1).flatMap { events(of: $0, causedBy: cause, mails: mails) }
     }
 
     /// The messages for one outcome: the public event, a copy for the booking's publisher, and any urgent copies.
-    func events(of outcome: BookingOutcome, causedBy cause: Delivery?) -> [OutgoingMessage] {
+    func events(of outcome: BookingOutcome, causedBy cause: Delivery?, mails: TripMails = TripMails())
+        -> [OutgoingMessage]
+    {
         let isUrgent = outcome.isCausedByAirline
+        let needsMail = !mails.announces(outcome)
         let event = OutgoingMessage.event(
             outcome, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: !isUrgent,
-            internalEvent: copyForServices(of: outcome))
+            internalEvent: copyForServices(of: outcome, isInTripMail: !needsMail))
         return [event, event.copy(forPublisher: booking.publisher ?? "unknown", outcome.status.rawValue)]
-            + (isUrgent ? event.urgentCopies(along: RouteTable.routes.bookingCancelled.route) : [])
+            + (isUrgent
+                ? event.urgentCopies(along: RouteTable.routes.bookingCancelled.route, needsMail: needsMail) : [])
     }
 
     /// The variant of the outcome for Caramelo's own services; nil if they receive the public event.
-    private func copyForServices(of outcome: BookingOutcome) -> BookingOutcome? {
-        let isUnmailed = decision?.isUnmailed == true
+    func copyForServices(of outcome: BookingOutcome, isInTripMail: Bool = false) -> BookingOutcome? {
+        let isUnmailed = isInTripMail || decision?.isUnmailed == true
         guard !hasKnownDestination || isUnmailed || zones != nil else { return nil }
         var copy = hasKnownDestination ? outcome : outcome.withoutDestination
         // notifier sends no mail without an address.
         if isUnmailed { copy.email = nil }
+        if isInTripMail { copy.isInTripMail = true }
         // With the time zones, notifier can send a new confirmation without querying the booking.
         copy.setZones(zones)
         return copy

@@ -96,13 +96,19 @@ extension PostgresConnection {
 
 extension BookingStore {
     /// The messages that publish the changes: the public events, the copies for publishers, and any urgent copies.
-    func messages(for events: [BookingChanged], causedBy cause: Delivery?) -> [OutgoingMessage] {
+    /// - Parameter mails: the caller also publishes these mails.
+    func messages(for events: [BookingChanged], causedBy cause: Delivery?, mails: TripMails = TripMails())
+        -> [OutgoingMessage]
+    {
         events.flatMap { event in
-            let isUrgent = event.reason.isCausedByAirline
+            // Of Caramelo's services, only notifier consumes this event.
+            let needsMail = !mails.announces(event)
+            let isUrgent = needsMail && event.reason.isCausedByAirline
+            let isBundled = needsMail && !isUrgent
             let message = OutgoingMessage.event(
-                event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: !isUrgent)
-            let urgent = isUrgent ? message.urgentCopies(along: RouteTable.routes.bookingChanged.route) : []
-            guard publishesChanges else { return isUrgent ? urgent : [message.internalOnly] }
+                event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: isBundled)
+            let urgent = isUrgent ? [message.copy(toQueue: QueueName.urgentMails)] : []
+            guard publishesChanges else { return isBundled ? [message.internalOnly] : urgent }
             return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")] + urgent
         }
     }

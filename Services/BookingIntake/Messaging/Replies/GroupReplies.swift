@@ -11,7 +11,7 @@ typealias AwaitedGroup = (id: String, delivery: Delivery, ignored: [String])
 
 extension PostgresConnection {
     /// Stores the commands' reply addresses. Commands without a `reply_to` are skipped.
-    func storeReplyAddresses(ofGroups commands: [AwaitedGroup]) throws(PostgresError) {
+    func storeReplyAddresses(ofGroups commands: [AwaitedGroup]) {
         let waiting = commands.compactMap { command in
             ReplyAddress(command.delivery).map {
                 (groupID: command.id, address: $0, ignored: command.ignored)
@@ -19,7 +19,7 @@ extension PostgresConnection {
         }
         if waiting.isEmpty { return }
         let ignored = waiting.map { IgnoredNames.json($0.ignored) }
-        try run(
+        enqueue(
             """
             INSERT INTO group_askers (group_id, reply_to, correlation_id, ignored)
             SELECT * FROM unnest(\(waiting.map(\.groupID))::text[], \(waiting.map(\.address.storedReplyTo))::text[],
@@ -29,36 +29,38 @@ extension PostgresConnection {
     }
 }
 
+/// A row of the table `group_askers`.
+struct GroupReplyAddress: Sendable {
+    let address: ReplyAddress
+    /// The ignored fields of the sender's command.
+    let ignored: [String]
+
+    static let columns: PostgresStatement = "group_id, reply_to, correlation_id, ignored"
+
+    init(_ row: PostgresRow) throws(PostgresError) {
+        address = try ReplyAddress(row)
+        ignored = IgnoredNames.read(try row.optionalString("ignored"))
+    }
+}
+
 extension BookingStore {
-    /// The replies to the senders of the given groups that have no pending booking left.
-    func replies(toGroups groupIDs: Set<String>, causedBy delivery: Delivery) async throws -> [Reply] {
-        try await inStatements { connection throws(PostgresError) in
-            let rows = try connection.run(
-                """
-                SELECT group_id, reply_to, correlation_id, ignored FROM group_askers
-                WHERE group_id = ANY(\(Array(groupIDs))::text[])
-                """)
-            let waiting = try rows.map { row throws(PostgresError) in
-                (
-                    groupID: try row.string("group_id"), address: try ReplyAddress(row),
-                    ignored: IgnoredNames.read(try row.optionalString("ignored"))
-                )
-            }
-            let groups = try connection.members(ofGroups: waiting.map(\.groupID))
-            var replies: [Reply] = []
-            for (id, address, ignored) in waiting {
-                let members = (groups[id] ?? []).filter { $0.partyID == id }
-                guard let first = members.first, !members.hasPending else { continue }
-                var key = RoutingKey.bookingGroup
-                var body: any Encodable = GroupAnswer(id, members, ignoring: ignored)
-                if first.exchangeID != nil {
-                    key = RoutingKey.tripExchange
-                    body = try connection.reply(toExchangeOf: members, inGroup: first.groupID, ignoring: ignored)
+    /// The replies to the senders of a party; empty while one of its bookings is pending.
+    func replies(to party: Party, causedBy delivery: Delivery) async throws -> [Reply] {
+        let bookings = party.requested
+        guard let first = bookings.first, !bookings.hasPending else { return [] }
+        var replies: [Reply] = []
+        for sender in party.replyAddresses {
+            var key = RoutingKey.bookingGroup
+            var body: any Encodable = GroupAnswer(party.id, bookings, ignoring: sender.ignored)
+            if first.exchangeID != nil {
+                key = RoutingKey.tripExchange
+                body = try await inStatements { connection throws(PostgresError) in
+                    try connection.reply(toExchangeOf: bookings, inGroup: first.groupID, ignoring: sender.ignored)
                 }
-                replies.append(address.reply(type: key + ".answer", body: JSON.encode(body), causedBy: delivery))
             }
-            return replies
+            replies.append(sender.address.reply(type: key + ".answer", body: JSON.encode(body), causedBy: delivery))
         }
+        return replies
     }
 }
 

@@ -18,11 +18,11 @@ extension ReplyAddress {
 
 extension PostgresConnection {
     /// Stores the reply addresses that wait for pending bookings.
-    func storeReplyAddresses(_ waiting: [(booking: Int, address: ReplyAddress)]) throws(PostgresError) {
+    func storeReplyAddresses(_ waiting: [(booking: Int, address: ReplyAddress)]) {
         if waiting.isEmpty { return }
         let numbers = PostgresBinding(.ints(waiting.map(\.booking)))
         let addresses = waiting.map(\.address)
-        try run(
+        enqueue(
             """
             WITH inserted AS (
                 INSERT INTO askers (booking_number, reply_to, correlation_id)

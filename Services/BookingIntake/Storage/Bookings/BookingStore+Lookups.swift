@@ -3,7 +3,12 @@ import CarameloPostgres
 extension PostgresConnection {
     /// Runs a statement that returns ``StoredBooking/columns``.
     func bookings(returnedBy statement: PostgresStatement) throws(PostgresError) -> [StoredBooking] {
-        try run(statement).map { row throws(PostgresError) in try StoredBooking(row) }
+        try bookings(in: enqueue(statement))
+    }
+
+    /// The result of a queued statement that returns ``StoredBooking/columns``.
+    func bookings(in statement: QueuedStatement) throws(PostgresError) -> [StoredBooking] {
+        try rows(of: statement).map { row throws(PostgresError) in try StoredBooking(row) }
     }
 
     /// Selects bookings.

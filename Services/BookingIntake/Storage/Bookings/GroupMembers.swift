@@ -7,9 +7,9 @@ import CarameloPostgres
 extension PostgresConnection {
     /// Stores the members of new groups.
     /// - Parameter bookings: all bookings of these groups. Within each group they must be in the order of the requests.
-    func storeMembers(_ bookings: [StoredBooking]) throws(PostgresError) {
+    func storeMembers(_ bookings: [StoredBooking]) {
         let ids = PostgresBinding(.texts(bookings.map(\.groupID)))
-        try run(
+        enqueue(
             """
             UPDATE groups g SET members = n.members
             FROM (

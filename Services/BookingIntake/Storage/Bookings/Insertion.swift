@@ -30,7 +30,7 @@ extension PostgresConnection {
     /// Inserts requests within a transaction, unless one of their ids is known or repeated.
     /// - Returns: the bookings in the order of the requests; nil if nothing was inserted.
     func insertAllOrNone(_ requests: [NewBooking]) throws(PostgresError) -> [StoredBooking]? {
-        try execute(script: "SAVEPOINT before_requests")
+        enqueue("SAVEPOINT before_requests")
         let inserted = Dictionary(uniqueKeysWithValues: try insert(requests).map { ($0.requestID, $0) })
         if inserted.count == requests.count { return requests.compactMap { inserted[$0.request.requestID] } }
         try execute(script: "ROLLBACK TO SAVEPOINT before_requests")

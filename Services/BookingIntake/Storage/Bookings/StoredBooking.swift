@@ -110,4 +110,23 @@ final class StoredBooking: Sendable {
         currency = try row.string("currency")
         zones = nil
     }
+
+    /// The pending booking with the amounts that its sale has chosen, which `booking.accepted` passes to pricing.
+    func repriced(_ price: Price) -> StoredBooking {
+        var repriced = booking
+        repriced.fare = FareAmounts(baseFare: price.baseFare, tax: price.tax, petTax: price.petTax)
+        return StoredBooking(self, with: repriced)
+    }
+
+    private init(_ row: StoredBooking, with booking: Booking) {
+        self.booking = booking
+        request = row.request
+        decision = row.decision
+        cancellation = row.cancellation
+        customer = row.customer
+        latestChange = row.latestChange
+        erasedAt = row.erasedAt
+        currency = row.currency
+        zones = row.zones
+    }
 }

@@ -9,7 +9,7 @@ extension PostgresConnection {
         try execute(script: "SAVEPOINT unlocked")
         while true {
             _ = try seated(on: id, lock: "FOR UPDATE")
-            let flights = try lockFlights(Set([id] + others))
+            let flights = try lockFlights(Set([id] + others))()
             // More bookings may have received a seat meanwhile. A transaction that has locked such a booking may be
             // waiting for the flight, so waiting for that booking would deadlock. If any row is skipped, all locks are
             // released and acquired again.

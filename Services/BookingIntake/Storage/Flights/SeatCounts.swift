@@ -1,9 +1,10 @@
 import CarameloPostgres
 
 extension PostgresConnection {
-    /// Locks flights, so that no seat is sold twice.
-    func lockSeats(on ids: [String]) throws(PostgresError) -> SeatInventory {
-        SeatInventory(try lockFlights(Set(ids.map(StoredKey.init))))
+    /// Queues the locks of flights, so that no seat is sold twice.
+    func lockSeats(on ids: [String]) -> Queued<SeatInventory> {
+        let flights = lockFlights(Set(ids.map(StoredKey.init)))
+        return { () throws(PostgresError) in SeatInventory(try flights()) }
     }
 
     /// Queues the update of `seats_taken`. Flights on which seats were only freed are not locked until now. If the

@@ -4,21 +4,26 @@ import Logging
 import Metrics
 
 extension PostgresConnection {
-    /// Loads the holds that new bookings name, and omits expired holds. The flights are locked, so no other transaction
-    /// can change these holds.
-    func heldSeats(_ named: [HeldSeats.Key], on flights: SeatInventory) throws(PostgresError) -> [HeldSeats.Key:
-        HeldSeats]
-    {
+    /// Queues the lookup of the holds that new bookings name. The locks of the flights must precede it, so that no other
+    /// transaction can change these holds.
+    func lookUpHeldSeats(_ named: [HeldSeats.Key]) -> QueuedStatement? {
         let keys = Array(Set(named))
-        if keys.isEmpty { return [:] }
-        var holds: [HeldSeats.Key: HeldSeats] = [:]
-        let rows = try run(
+        if keys.isEmpty { return nil }
+        return enqueue(
             """
             SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax, h.departs_ms,
                 \(milliseconds: "h.expires_at") AS expires_ms
             FROM \(Self.input(keys).allRows), LATERAL (SELECT * FROM held_seats h WHERE \(Self.isNamed) LIMIT 1) h
             """)
-        for row in rows {
+    }
+
+    /// The result of ``lookUpHeldSeats(_:)``, without the expired holds.
+    func heldSeats(foundBy lookup: QueuedStatement?, on flights: SeatInventory) throws(PostgresError) -> [HeldSeats.Key:
+        HeldSeats]
+    {
+        guard let lookup else { return [:] }
+        var holds: [HeldSeats.Key: HeldSeats] = [:]
+        for row in try rows(of: lookup) {
             let key = HeldSeats.Key(hold: try HoldKey(row), flight: StoredKey(try row.string("flight_id")))
             // Expiry is checked against the time at which the flight's held seats were counted, so that both agree.
             guard let now = flights[key.flight.text]?.heldAt, try row.time("expires_ms") > now else { continue }
@@ -33,7 +38,7 @@ extension PostgresConnection {
     /// `flight_full`.
     func reportUnknown(holds invalid: [HoldKey], to logger: Logger) throws(PostgresError) {
         if invalid.isEmpty { return }
-        let known = try holds(invalid)
+        let known = try holds(invalid)()
         let unknown = invalid.filter { known[$0] == nil }
         guard let first = unknown.first else { return }
         Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
@@ -43,12 +48,12 @@ extension PostgresConnection {
     }
 
     /// Stores the remaining seats, and deletes the rows that have none.
-    func store(_ holds: [HeldSeats.Key: HeldSeats]) throws(PostgresError) {
+    func store(_ holds: [HeldSeats.Key: HeldSeats]) {
         let used = holds.filter { $0.value.used > 0 }
         if used.isEmpty { return }
         let remaining = InputColumn("remaining", "int", .ints(used.map(\.value.remaining)))
         // The subquery forces one index lookup for each row, whatever size PostgreSQL expects of the table.
-        try run(
+        enqueue(
             """
             WITH used AS MATERIALIZED (
                 SELECT (SELECT h.ctid FROM held_seats h WHERE \(Self.isNamed)) AS place, r.remaining
@@ -64,5 +69,4 @@ extension PostgresConnection {
     private static func input(_ keys: [HeldSeats.Key]) -> [InputColumn] {
         HoldKey.input(keys.map(\.hold)) + [InputColumn("flight_id", "text", .texts(keys.map(\.flight.text)))]
     }
-
 }

@@ -13,32 +13,36 @@ extension Hold {
 }
 
 extension PostgresConnection {
-    /// Takes an advisory lock for each publisher, which serializes the transactions that add its holds. This protects
+    /// Queues an advisory lock for each publisher, which serializes the transactions that add its holds. This protects
     /// the uniqueness of hold ids and the limit on held seats.
     /// - Parameter publishers: must be sorted, to avoid deadlocks.
-    func lockHolds(of publishers: [String]) throws(PostgresError) {
-        try run("SELECT pg_advisory_xact_lock(hashtextextended(name, 2)) FROM unnest(\(publishers)::text[]) AS name")
+    func lockHolds(of publishers: [String]) {
+        enqueue("SELECT pg_advisory_xact_lock(hashtextextended(name, 2)) FROM unnest(\(publishers)::text[]) AS name")
     }
 
-    /// Locks the flights and the publishers of holds, and loads the data that ``HoldBatch`` needs.
+    /// Locks the flights and the publishers of holds, and loads the data that ``HoldBatch`` needs, in one round trip.
     func lock(_ commands: [(key: HoldKey, hold: SeatHold)], _ settings: SaleSettings) throws(PostgresError) -> HoldBatch
     {
         let publishers = Set(commands.map(\.key.publisher)).sorted()
-        let flights = try lockFlights(Set(commands.flatMap(\.hold.flights).map { StoredKey($0.flightID) }))
-        try lockHolds(of: publishers)
-        let known = try holds(commands.map(\.key))
+        let flights = lockFlights(Set(commands.flatMap(\.hold.flights).map { StoredKey($0.flightID) }))
+        lockHolds(of: publishers)
+        let known = holds(commands.map(\.key))
         let (held, now) = try seatsHeld(by: publishers)
-        return HoldBatch(settings: settings, flights: flights, known: known, held: held, now: now)
+        return HoldBatch(settings: settings, flights: try flights(), known: try known(), held: held, now: now)
     }
 
-    func holds(_ keys: [HoldKey]) throws(PostgresError) -> [HoldKey: Hold] {
-        let rows = try run(
+    func holds(_ keys: [HoldKey]) -> Queued<[HoldKey: Hold]> {
+        let lookup = enqueue(
             """
             SELECT h.publisher, h.hold_id, h.content_hash, h.reply
             FROM \(HoldKey.input(keys).allRows), LATERAL (SELECT * FROM holds h WHERE \(HoldKey.isNamed) LIMIT 1) h
             """)
+        return { () throws(PostgresError) in try self.holds(foundBy: lookup) }
+    }
+
+    private func holds(foundBy lookup: QueuedStatement) throws(PostgresError) -> [HoldKey: Hold] {
         var holds: [HoldKey: Hold] = [:]
-        for row in rows {
+        for row in try rows(of: lookup) {
             let key = try HoldKey(row)
             let json = Array(try row.string("reply").utf8)
             let reply = try? JSON.decode(Answer<HoldAnswer>.self, from: json)
@@ -63,7 +67,7 @@ extension PostgresConnection {
     }
 
     /// Stores new holds and their seats. The caller has locked their flights and publishers.
-    func insert(holds: [Hold]) throws(PostgresError) {
+    func insert(holds: [Hold]) {
         if holds.isEmpty { return }
         let replies: [InputColumn] = [
             InputColumn("content_hash", "bigint", .ints(holds.map(\.contentHash))),
@@ -82,7 +86,7 @@ extension PostgresConnection {
         ]
         let replyRows = (HoldKey.input(holds.map(\.key)) + replies).allRows
         let seatRows = (HoldKey.input(legs.map(\.hold.key)) + seats).allRows
-        try run(
+        enqueue(
             """
             WITH replies AS (
                 INSERT INTO holds (publisher, hold_id, content_hash, reply, expires_at)
@@ -102,23 +106,23 @@ extension PostgresConnection {
     /// Stores a refusal for each unknown hold that is being released, in case the `seats.release` has overtaken its
     /// `seats.hold`.
     func refuseUnknown(holds keys: [HoldKey]) throws(PostgresError) {
-        try lockHolds(of: Set(keys.map(\.publisher)).sorted())
+        lockHolds(of: Set(keys.map(\.publisher)).sorted())
         let refusal = CommandReply.failed(.requestIDReused, "this hold_id has been released")
-        let unknown = Set(keys).subtracting(try holds(keys).keys)
-        try insert(
+        let unknown = Set(keys).subtracting(try holds(keys)().keys)
+        insert(
             holds: unknown.map { Hold(key: $0, contentHash: Hold.anyContents, reply: .failed(refusal)) })
     }
 
     /// Frees the unused seats of stored holds. The stored replies remain, so a duplicate `seats.hold` does not hold the
     /// seats again.
-    func release(holds keys: [HoldKey]) throws(PostgresError) {
+    func release(holds keys: [HoldKey]) {
         let rows = HoldKey.seats(of: HoldKey.input(keys).allRows)
-        try run(
+        enqueue(
             """
             SELECT FROM flights WHERE flight_id = ANY(ARRAY(SELECT h.flight_id FROM \(rows)))
             ORDER BY flight_id FOR UPDATE
             """)
-        try run("DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows)))")
+        enqueue("DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows)))")
     }
 }
 

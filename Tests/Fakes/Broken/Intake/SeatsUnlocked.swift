@@ -6,7 +6,11 @@ import CarameloPostgres
 ///   machines too.
 /// - It ignores holds, so held seats are sold to other customers, and a request doesn't get its held fare.
 extension PostgresConnection {
-    func lockSeats(on ids: [String]) throws(PostgresError) -> SeatInventory {
+    func lockSeats(on ids: [String]) -> Queued<SeatInventory> {
+        { () throws(PostgresError) in try self.readSeats(on: ids) }
+    }
+
+    private func readSeats(on ids: [String]) throws(PostgresError) -> SeatInventory {
         if ids.isEmpty { return SeatInventory() }
         var flights: [StoredKey: SeatedFlight] = [:]
         for row in try run(SeatedFlight.select(where: "flight_id = ANY(\(ids)::text[])", held: "0")) {

@@ -64,10 +64,10 @@ extension MailTests {
             let outcomes = try listener.take(2).map(\.message)
             var replay = try #require(outcomes.first { String(decoding: $0.body, as: UTF8.self).contains("Luis") })
 
-            // The original events, in one or two bundles, never reach notifier.
+            // The message for the mail and the bundles of the events never reach notifier.
             var drain = try RawChannel(system.amqpURL)
             try drain.consume("notifier.settled")
-            _ = try drain.take(2, within: 2)
+            _ = try drain.take(3, within: 2)
             drain.close()
 
             replay.headers["caramelo-attempts"] = .int(1)

@@ -1,0 +1,25 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+
+extension OutgoingMessage {
+    /// The services' copy of an event, sent directly to one queue. As in a retry, headers contain the original exchange
+    /// and routing key.
+    /// - Parameter body: derives the body from the event's JSON.
+    func copy(toQueue queue: String, body: ([UInt8]) -> [UInt8] = { $0 }) -> OutgoingMessage {
+        var copy = internalOnly.message
+        copy.body = body(copy.body)
+        copy.headers[FailureHeader.exchange] = .text(Exchange.eventBundles)
+        copy.headers[FailureHeader.routingKey] = .text(routingKey)
+        return OutgoingMessage(to: "", routingKey: queue, message: copy)
+    }
+
+    /// The copies of an event that Caramelo's services receive instead of its bundle when the passenger's mail is
+    /// urgent. The bindings would queue the event behind notifier's backlog, and cannot be changed while older replicas
+    /// still declare them.
+    /// - Parameter needsMail: whether notifier gets a copy.
+    func urgentCopies(along route: Route, needsMail: Bool) -> [OutgoingMessage] {
+        let otherQueues = route.queues.filter { ![QueueName.notifications, QueueName.changedBookings].contains($0) }
+        return ((needsMail ? [QueueName.urgentMails] : []) + otherQueues).map { copy(toQueue: $0) }
+    }
+}
