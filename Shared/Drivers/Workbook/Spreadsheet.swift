@@ -63,8 +63,8 @@ extension String {
         return isPlain ? text : "\"\(text.replacing("\"", with: "\"\""))\""
     }
 
-    /// The text with a leading apostrophe if a spreadsheet would otherwise interpret it as a formula. ``formulaUnescaped``
-    /// reverses this.
+    /// The text with a leading apostrophe if a spreadsheet would otherwise interpret it as a formula.
+    /// ``formulaUnescaped`` reverses this.
     package var formulaEscaped: String { startsFormula ? "'" + self : self }
 
     /// The text without the apostrophe that ``formulaEscaped`` has added.

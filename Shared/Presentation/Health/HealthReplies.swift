@@ -6,7 +6,8 @@ import CarameloLanguages
 package struct HealthReplies: Sendable {
     package var byService: [HealthReporter: ServiceHealth] = [:]
     package var failures: [HealthReporter: ClientError] = [:]
-    /// The currencies of all replicas that have replied. ``byService`` has the currency of only one replica per service.
+    /// The currencies of all replicas that have replied. ``byService`` has the currency of only one replica per
+    /// service.
     package var currencies: [HealthReporter: Set<Currency>] = [:]
     /// booking-intake's first reply, if it was queried again. The comparison shows whether its backlogs make progress.
     package var earlier: ServiceHealth?

@@ -14,8 +14,9 @@ extension BrokerAccess {
 
     /// A job that declares the bindings of the service's own queues again, because AMQP cannot check a binding.
     ///
-    /// RabbitMQ 3 only reads its metadata for such a declaration. RabbitMQ 4 can write and flush it, so the job runs only
-    /// once an hour there. A new connection, a deleted queue or exchange, and a returned message also restore all bindings.
+    /// RabbitMQ 3 only reads its metadata for such a declaration. RabbitMQ 4 can write and flush it, so the job runs
+    /// only once an hour there. A new connection, a deleted queue or exchange, and a returned message also restore all
+    /// bindings.
     var bindingsJob: BackgroundJob {
         let destinations = Set(consumers.map(\.queue)).union(watchesSharedParts ? sharedNames : [])
         let parts = service.topology.parts.filter { part in

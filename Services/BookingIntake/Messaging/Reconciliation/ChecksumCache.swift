@@ -10,8 +10,8 @@ actor ChecksumCache {
     private var chunks: [Int: SettledChunk] = [:]
 
     /// A text that changes with the bookings. The first three values show a new booking, a confirmation and a
-    /// cancellation at once. PostgreSQL's count of written rows lags by some seconds, but shows every other change, such
-    /// as a transaction that commits after a later one, or a manual correction.
+    /// cancellation at once. PostgreSQL's count of written rows lags by some seconds, but shows every other change,
+    /// such as a transaction that commits after a later one, or a manual correction.
     private static let version: PostgresStatement = """
         SELECT concat_ws(' ',
             (SELECT max(number) FROM bookings),

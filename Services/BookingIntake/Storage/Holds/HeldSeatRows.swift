@@ -4,8 +4,8 @@ import Logging
 import Metrics
 
 extension PostgresConnection {
-    /// Queues the lookup of the holds that new bookings name. The locks of the flights must precede it, so that no other
-    /// transaction can change these holds.
+    /// Queues the lookup of the holds that new bookings name. The locks of the flights must precede it, so that no
+    /// other transaction can change these holds.
     func lookUpHeldSeats(_ named: [HeldSeats.Key]) -> QueuedStatement? {
         let keys = Array(Set(named))
         if keys.isEmpty { return nil }

@@ -38,7 +38,8 @@ import Testing
     @Test("an ordered command keeps its position")
     func orderedCommands() async {
         let key = RoutingKey.bookingChange
-        #expect(await handlingOrder(of: [delivery("a", key: key), delivery("b", key: key, priority: 5)]) == ["a", "b"])
+        #expect(
+            await handlingOrder(of: [delivery("a", key: key), delivery("b", key: key, priority: 5)]) == ["a", "b"])
     }
 
     @Test(
