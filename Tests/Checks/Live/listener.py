@@ -155,6 +155,9 @@ def _assert_valid_bundle(name: str, message: dict) -> None:
     for event in events:
         # Stands for the reason of that name, which versions before 0.3 can't read.
         event.pop("flight_cancelled", None)
+        if event.pop("in_trip_mail", False):
+            assert "email" not in event, "the previous release would send a second mail"
+            event["email"] = "unmailed@example.com"
         if name == "booking.rejected":
             event = {"destination": "unregistered ones are left out", "reason": "group", **event}
             # Without an address, the rejection for a changed price is not mailed.
