@@ -30,7 +30,7 @@ struct FollowUps: Sendable {
     private let intake: any Intake
 
     /// The number of mails that are checked together. The checks before sending wait behind no more than these.
-    private static let batchSize = 48
+    private static let batchSize = BookingLookup.maxBatchSize
 
     init(_ lastMails: LastMails, intake: any Intake) {
         self.lastMails = lastMails

@@ -24,8 +24,8 @@ extension BrokerAccess {
         }
         let lastRun = Locked(ContinuousClock.now)
         return BackgroundJob("binding declaration", every: .seconds(28)) {
-            let isFree = await inspector.connection.perform { _, connection in connection.majorVersion < 4 } ?? false
-            guard isFree || lastRun.withLock({ .now - $0 >= .seconds(3_600) }) else { return }
+            let isCheap = await inspector.connection.perform { _, connection in connection.majorVersion < 4 } ?? false
+            guard isCheap || lastRun.withLock({ .now - $0 >= .seconds(3_600) }) else { return }
             await refresh(parts)
             lastRun.withLock { $0 = .now }
         }
