@@ -42,8 +42,6 @@ package final class PostgresPool: Sendable {
         }
     }
 
-    /// How long a caller waits for its new connection to log in, before it accepts any other connection.
-    private static let loginWait = Duration.milliseconds(200)
     /// How long the server lets a transaction stay idle. Our statements follow each other without a pause, so a client
     /// that is idle for this long is frozen or cut off, and other replicas may be waiting for its locks.
     private static let idleTimeout = Duration.seconds(5)
@@ -52,6 +50,8 @@ package final class PostgresPool: Sendable {
     private let applicationName: String
     private let files: TLSFiles
     private let waitTimeout: Duration
+    /// How long a caller waits for its new connection to log in, before it accepts any other connection.
+    private let loginWait: Duration
     private let telemetry = PoolTelemetry()
     private let state: Locked<State>
 
@@ -74,13 +74,15 @@ package final class PostgresPool: Sendable {
     }
 
     init(
-        url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitTimeout: Duration
+        url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitTimeout: Duration,
+        loginWait: Duration = .milliseconds(200)
     ) {
         self.url = url
         self.applicationName = applicationName
         self.files = files
         state = Locked(State(capacity: PoolCapacity(size: size)))
         self.waitTimeout = waitTimeout
+        self.loginWait = loginWait
     }
 
     /// Lends a connection to `body`, which must not keep it. Waiting tasks are served in the order of their arrival.
@@ -131,7 +133,7 @@ package final class PostgresPool: Sendable {
         if let connection = update({ $0.takeMatching(thread) }) { return connection }
         if state.withLock({ $0.reserve() }) {
             let login = Task.detached { await self.addConnection(on: thread) }
-            if let failure = try? await withTimeout(Self.loginWait, { await login.value }) { throw failure }
+            if let failure = try? await withTimeout(loginWait, { await login.value }) { throw failure }
         }
         if let connection = update({ $0.takeAny(thread) }) { return connection }
         return try await waitForConnection()

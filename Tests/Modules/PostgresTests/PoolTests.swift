@@ -53,7 +53,9 @@ struct PoolTests {
     func threads() async throws {
         let thread = ConnectionThread(name: "tests")
         defer { thread.stop() }
-        let pool = pool(size: 2)
+        // After a slow login, the pool would lend the other thread's connection.
+        let pool = PostgresPool(
+            url: try #require(serverURL), applicationName: "tests", size: 2, waitTimeout: .hang, loginWait: .hang)
         func onThread() async throws -> ObjectIdentifier {
             try await Task(executorPreference: thread) { try await pool.with { ObjectIdentifier($0) } }.value
         }
