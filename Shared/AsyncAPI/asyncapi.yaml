@@ -254,7 +254,8 @@ operations:
     description: |-
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
-      has no origin with a zone. Flights are sorted by departure time.
+      has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
+      found only if the query names that destination.
     messages:
     - {$ref: '#/channels/queryFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -881,7 +882,9 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryDestinations'}
     summary: List all destinations with their fares and taxes.
-    description: The reply also has the installation's currency and time zone.
+    description: |-
+      The reply also has the installation's currency and time zone. Destinations for tests, whose names begin
+      with `caramelo-test-`, are listed only with `include_tests`.
     messages:
     - {$ref: '#/channels/queryDestinations/messages/queryDestinations'}
     bindings: {$ref: common.yaml#/operationBindings/query}

@@ -72,10 +72,10 @@ extension BookingStore {
     private static func filter(
         _ destination: String?, _ days: ClosedRange<Day>?, _ clock: LocalClock
     ) -> PostgresStatement {
-        let name = PostgresBinding(.text(destination))
+        let isSelected: PostgresStatement = destination.map { "destination = \($0)" } ?? .isNotForTests("destination")
         let times = days.map { clock.time(of: $0) }
         return """
-            (\(name)::text IS NULL OR destination = \(name))
+            \(isSelected)
                 AND written_at >= coalesce(\(time: times?.lowerBound), '-infinity')
                 AND written_at < coalesce(\(time: times?.upperBound), 'infinity')
             """

@@ -9,14 +9,16 @@ extension BookingStore {
         return Dictionary(found.map { ($0.destination, $0) }) { first, _ in first }
     }
 
-    /// The destinations whose names follow `name`, sorted by name. The defaults return all destinations.
-    func destinations(after name: String = "", limit: Int? = nil) async throws -> [Destination] {
-        try await destinations(where: "destination > \(name) ORDER BY destination LIMIT \(limit)")
+    /// The destinations whose names follow `name`, sorted by name. Without a name and a limit, returns all of them.
+    func destinations(after name: String = "", limit: Int? = nil, includesTests: Bool) async throws -> [Destination] {
+        let isListed: PostgresStatement = includesTests ? "true" : .isNotForTests("destination")
+        return try await destinations(
+            where: "destination > \(name) AND \(isListed) ORDER BY destination LIMIT \(limit)")
     }
 
     /// A page of destinations, by name.
-    func destinationPage(after name: String) async throws -> DestinationList {
-        let found = try await destinations(after: name, limit: Self.maxPageSize + 1)
+    func destinationPage(after name: String, includesTests: Bool) async throws -> DestinationList {
+        let found = try await destinations(after: name, limit: Self.maxPageSize + 1, includesTests: includesTests)
         let page = Array(found.prefix(Page.count(of: found.prefix(Self.maxPageSize))))
         return DestinationList(destinations: page, next: page.count < found.count ? page.last?.destination : nil)
     }
@@ -34,5 +36,13 @@ extension BookingStore {
             destination.timeZone = try row.optionalString("time_zone")
             return destination
         }
+    }
+}
+
+extension PostgresStatement {
+    /// The condition that a column does not name a destination for tests. Lists and totals omit these destinations
+    /// unless the query asks for them.
+    static func isNotForTests(_ column: PostgresStatement) -> PostgresStatement {
+        "NOT starts_with(\(column), \(Contract.testPrefix))"
     }
 }

@@ -62,9 +62,9 @@ struct FlightSearch: Sendable {
 
     /// The condition for a flight `f` and a search `r`.
     private static func filter(of search: Search) -> PostgresStatement {
-        var filter: PostgresStatement = "true"
+        var filter: PostgresStatement =
+            search.query.destination == nil ? .isNotForTests("f.destination") : "f.destination = r.destination"
         if search.query.origin != nil { filter = "\(filter) AND f.origin = r.origin" }
-        if search.query.destination != nil { filter = "\(filter) AND f.destination = r.destination" }
         if search.time != nil {
             filter = """
                 \(filter) AND f.departs_at >= \(timeOf: "r.from_ms") AND f.departs_at < \(timeOf: "r.until_ms")

@@ -123,7 +123,7 @@ struct Ledger {
     /// The query's filters. As in the report, a test destination counts only if the query names that destination.
     private var matchesFilters: PostgresStatement {
         let destination: PostgresStatement =
-            query.destination.map { "destination = \($0)" } ?? "NOT starts_with(destination, \(Contract.testPrefix))"
+            query.destination.map { "destination = \($0)" } ?? .isNotForTests("destination")
         return query.publisher.map { "(\(destination) AND publisher = \($0)) IS TRUE" } ?? "(\(destination))"
     }
 }

@@ -56,11 +56,14 @@ struct Queries: Sendable {
     }
 
     private func destinations(_ query: Received<DestinationsQuery>) async throws -> Disposition {
+        // The verifier of releases up to 1.0 looks for its own destinations in this list, and lacks `include_tests`.
+        let isFromVerifier = query.delivery.message.appID == "caramelo-chaos-questions"
+        let includesTests = query.message.includesTests ?? isFromVerifier
         var list =
             if let after = query.message.after {
-                try await store.destinationPage(after: after)
+                try await store.destinationPage(after: after, includesTests: includesTests)
             } else {
-                DestinationList(destinations: try await store.destinations())
+                DestinationList(destinations: try await store.destinations(includesTests: includesTests))
             }
         list.currency = store.sale.currency.code
         list.timeZone = clock.name

@@ -147,6 +147,8 @@ public struct DestinationsQuery: TableMessage {
     /// The cursor of the page to fetch: ``DestinationList/next`` from the previous reply, or an empty string for the
     /// first page. Nil requests all destinations in one reply, however large it is.
     public var after: String?
+    /// Whether to include the destinations for tests, whose names begin with ``Contract/testPrefix``.
+    public var includesTests: Bool?
 
     /// Creates a query for all destinations in one reply.
     public init() {}
@@ -154,8 +156,18 @@ public struct DestinationsQuery: TableMessage {
     /// Creates a query for the page at this cursor. An empty string means the first page, and nil all destinations.
     public init(after: String? = nil) { self.after = after }
 
+    /// Creates a query that includes the destinations for tests.
+    package static func includingTests(after: String? = nil) -> Self {
+        var query = Self(after: after)
+        query.includesTests = true
+        return query
+    }
+
     /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("after", \Self.after, Rules.textCursor)]
+    public static let fields = [
+        MessageField("after", \Self.after, Rules.textCursor),
+        MessageField("include_tests", \Self.includesTests, Rules.flag),
+    ]
 }
 
 /// The reply to `query.destinations`, with one page or all of the destinations.

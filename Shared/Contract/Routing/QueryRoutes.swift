@@ -60,7 +60,10 @@ package struct QueryRoutes: Sendable {
         .query, RoutingKey.queryDestinations, DestinationsQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
             title: "Destination list query", summary: "List all destinations with their fares and taxes.",
-            details: "The reply also has the installation's currency and time zone."))
+            details: """
+                The reply also has the installation's currency and time zone. Destinations for tests, whose names begin
+                with `caramelo-test-`, are listed only with `include_tests`.
+                """))
 
     package let queryFlight = TypedRoute(
         .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .everybody,
@@ -75,7 +78,8 @@ package struct QueryRoutes: Sendable {
             details: """
                 To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
                 `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
-                has no origin with a zone. Flights are sorted by departure time.
+                has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
+                found only if the query names that destination.
                 """))
 
     package let queryCustomer = TypedRoute(

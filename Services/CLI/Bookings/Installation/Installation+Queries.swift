@@ -20,7 +20,7 @@ extension QueryClient {
         var destinations: [Destination] = []
         var after: String? = ""
         while let cursor = after {
-            guard let page = await read(DestinationsQuery(after: cursor)) else {
+            guard let page = await read(DestinationsQuery.includingTests(after: cursor)) else {
                 Installation.current.recordMissingReply()
                 return nil
             }

@@ -61,7 +61,9 @@ struct TimetableRun {
     private func compare(_ file: TimetableFile, _ client: BookingClient) async throws(ClientError)
         -> TimetablePlan
     {
-        guard case .answered(let list) = try await client.ask(DestinationsQuery(), timeout: broker.timeout) else {
+        guard
+            case .answered(let list) = try await client.ask(DestinationsQuery.includingTests(), timeout: broker.timeout)
+        else {
             throw .unreadable("the query for the destinations was refused")
         }
         Installation.current.adopt(list)

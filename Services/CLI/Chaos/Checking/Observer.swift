@@ -82,7 +82,8 @@ package struct Observer: Sendable {
     }
 
     package func destinations() async throws -> [String: Fare] {
-        let body = try await client.ask("query.destinations", Array("{}".utf8), timeout: .seconds(30))
+        let query = JSON.encode(DestinationsQuery.includingTests())
+        let body = try await client.ask("query.destinations", query, timeout: .seconds(30))
         let list = try JSON.decode(DestinationList.self, from: body).destinations
         return Dictionary(
             list.map { ($0.destination, Fare(base: $0.baseFare, tax: $0.tax, petTax: $0.petTax)) },

@@ -24,7 +24,7 @@ struct ImportLookup: Sendable {
 
     /// Fetches the destinations. Without a reply, rows keep their destinations as written.
     init(_ client: BookingClient, timeout: Duration) async {
-        let reply = try? await client.ask(DestinationsQuery(), timeout: timeout)
+        let reply = try? await client.ask(DestinationsQuery.includingTests(), timeout: timeout)
         isAvailable = reply != nil
         if case .answered(let list) = reply {
             Installation.current.adopt(list)
