@@ -16,11 +16,14 @@ package enum HealthReporter: String, Sendable, CaseIterable {
     package var routingKey: String { "query.health." + rawValue }
 }
 
-/// The query `query.health.SERVICE`. It has no fields.
+/// The query `query.health.SERVICE`.
 package struct HealthQuery: TableMessage {
+    /// Whether the reply may omit the queues' counts, each of which costs a call to the broker.
+    package var omitsQueues: Bool?
+
     package init() {}
 
-    package static let fields: [MessageField<Self>] = []
+    package static let fields = [MessageField("omit_queues", \Self.omitsQueues, Rules.flag)]
 }
 
 /// The reply to `query.health.SERVICE`, from one replica.
@@ -128,6 +131,27 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
+    /// The identity of a replica, and the work that it has done since its start.
+    package struct Replica: Codable, Sendable, Equatable {
+        /// A random id, which changes with each start.
+        package let id: String
+        /// The milliseconds since the start, by a monotonic clock.
+        package let uptime: Int
+        /// The number of handled messages, by queue.
+        package let handled: [String: Int]
+
+        package init(id: String, uptime: Int, handled: [String: Int]) {
+            self.id = id
+            self.uptime = uptime
+            self.handled = handled
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case id, handled
+            case uptime = "uptime_ms"
+        }
+    }
+
     /// Work that has made no progress for this many seconds is stuck.
     package static let stallSeconds = 20
 
@@ -137,6 +161,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package let at: Timestamp
     /// The replica's `CURRENCY`; nil in the replies of releases up to 0.5.
     package var currency: String?
+    /// Nil in the replies of releases up to 1.0.
+    package var replica: Replica?
     package var dependencies: [Dependency] = []
     package var queues: [Queue] = []
     /// booking-intake's pending bookings.

@@ -7,6 +7,7 @@ final class Workload: Sendable {
     private struct State {
         var batches: [(start: ContinuousClock.Instant, deliveries: [Delivery])] = []
         var lastEnd: ContinuousClock.Instant?
+        var handledCount = 0
         var isWithdrawn = false
         var failure: (error: String, until: ContinuousClock.Instant)?
         /// The latest period in which messages were set aside repeatedly.
@@ -31,6 +32,12 @@ final class Workload: Sendable {
             state.lastEnd = .now
         }
     }
+
+    /// Counts messages whose handling is complete.
+    func recordHandled(_ count: Int) { state.withLock { $0.handledCount += count } }
+
+    /// The number of messages that have been handled since the start.
+    var handledCount: Int { state.withLock { $0.handledCount } }
 
     /// The batches in progress.
     var batches: [[Delivery]] { state.withLock { $0.batches.map(\.deliveries) } }

@@ -8,6 +8,7 @@ struct Consumer: Sendable {
     let workload = Workload()
     let connection: BrokerConnection<ConsumeRole>
     let publisher: Publisher
+    let takeovers: TakeoverLog
 
     /// - Parameters:
     ///   - isFirst: whether this is the service's first subscription, whose connection represents all consuming
@@ -17,6 +18,7 @@ struct Consumer: Sendable {
         let queue = subscription.queue
         self.subscription = subscription
         buffer = DeliveryBuffer(usesFairQueuing: subscription.usesFairQueuing)
+        takeovers = TakeoverLog(queue: queue, logger: service.logger)
         publisher =
             if case .ownPublisher = subscription.thread { Publisher("publish \(queue)", service: service) } else {
                 shared

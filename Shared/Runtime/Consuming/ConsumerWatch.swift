@@ -15,6 +15,8 @@ actor ConsumerWatch {
     private var lastCheck: ContinuousClock.Instant?
     /// The number of consecutive checks that have found a fault. From the third, the fault is reported as a stall.
     private var consecutiveFaults = 0
+    /// The previous counts, and whether this replica had handled no message since the counts before them.
+    private var previous: (time: ContinuousClock.Instant, consumers: Int, handled: Int, wasIdle: Bool)?
 
     init(_ consumer: Consumer, _ broker: BrokerAccess) {
         self.consumer = consumer
@@ -37,12 +39,24 @@ actor ConsumerWatch {
         }
     }
 
+    /// The broker prefers one replica, so under a light load the others are idle. If that replica is lost while it holds
+    /// no message, the only signs of the takeover are a lower consumer count and work for an idle replica.
+    private func detectTakeover(consumers: Int) {
+        let handled = consumer.workload.handledCount
+        let isIdle = handled == previous?.handled ?? 0
+        if let previous, previous.wasIdle, !isIdle, consumers < previous.consumers, !consumer.subscription.isQuery {
+            consumer.takeovers.record(after: previous.time)
+        }
+        previous = (.now, consumers, handled, isIdle)
+    }
+
     private func findFault() async -> Fault? {
         guard let counts = await broker.inspector.queueCounts(of: consumer.queue), AMQPConnection.isFromLeader(counts)
         else {
             return .noLeader
         }
         consumer.buffer.recordReadyInQueue(counts.messages)
+        detectTakeover(consumers: counts.consumers)
         return await consumer.connection.perform { role, connection throws(AMQPError) -> Fault? in
             if role.machine.checkForPhantom(readyMessages: counts.messages, at: .now) { return .phantom }
             if let term = role.machine.term, counts.consumers > term.lostConsumers + 1 { return .shared }

@@ -111,6 +111,7 @@ actor SingleConsumer {
         }
         rule = TakeoverRule(failoverTime: lease.failoverTime)
         deliveriesAtLastCleanup = nil
+        if status.term > 0, status.term != releasedTerm?.number { consumer.takeovers.record() }
         service.logger.log(
             level: term.lostConsumers > 0 ? .warning : .debug, "lease acquired",
             metadata: ["queue": "\(queue)", "term": "\(number)", "lost_consumers": "\(term.lostConsumers)"])

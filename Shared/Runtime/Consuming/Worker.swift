@@ -55,6 +55,9 @@ struct Worker: Sendable {
             let start = ContinuousClock.now
             workload.begin(batch)
             defer { workload.end(batch) }
+            let redelivered = subscription.isQuery ? 0 : batch.count(where: \.delivery.isRedelivered)
+            consumer.takeovers.begin(redelivered: redelivered)
+            defer { consumer.takeovers.end(redelivered: redelivered) }
             CrashPoints.pass(.received)
             // Messages that may crash the process go to quarantine first, except in a queue with a lease, where they
             // must keep their position.

@@ -51,7 +51,7 @@ package struct Handler: Sendable {
         self.init(RouteTable.routes[keyPath: route], isForBatches: true, isDefault: isDefault, handle)
     }
 
-    private init<Message>(
+    init<Message>(
         _ typed: TypedRoute<Message>, isForBatches: Bool, isDefault: Bool,
         _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Disposition]
     ) {

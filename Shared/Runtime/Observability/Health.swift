@@ -19,6 +19,8 @@ package final class Health: Sendable {
     private let entries = Locked(["service": Entry(error: "starting")])
     private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
     private let warningsByPart = Locked<[String: String]>([:])
+    private let id = MessageID.random()
+    private let start = ContinuousClock.now
     private let missing: MissingParts
     private let logger: Logger
 
@@ -93,6 +95,13 @@ package final class Health: Sendable {
         guard let entry = Observer.allCases.compactMap({ reports?[$0] }).first else { return nil }
         let seconds = Int((.now - entry.since) / .seconds(1))
         return ServiceHealth.Stall(subscription.queue, seconds: seconds, error: entry.error)
+    }
+
+    /// This replica's id and counters, from which a reader of two health replies computes its rates.
+    var replica: ServiceHealth.Replica {
+        let handled = workloads.withLock { $0 }.map { ($0.subscription.queue, $0.workload.handledCount) }
+        return ServiceHealth.Replica(
+            id: id, uptime: Int((.now - start) / .milliseconds(1)), handled: Dictionary(handled, uniquingKeysWith: +))
     }
 
     func workload(of queue: String) -> Workload? {

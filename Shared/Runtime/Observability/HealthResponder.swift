@@ -16,10 +16,12 @@ private struct HealthResponder: Sendable {
     /// connections.
     private static let minProblemAge = Duration.seconds(2)
 
-    func handle(_ query: Received<HealthQuery>) async -> Disposition {
-        async let queues = queueCounts()
+    /// One check serves all waiting queries. Otherwise they would pile up while a frozen server delays each check.
+    func handle(_ queries: [Received<HealthQuery>]) async -> [Disposition] {
+        async let queues = queries.allSatisfy { $0.message.omitsQueues == true } ? [] : queueCounts()
         var health = await checked()
         health.queues = await queues
+        health.replica = service.health.replica
         health.currency = service.settings.currency.code
         let problems = service.health.problems(olderThan: Self.minProblemAge)
         health.problems = problems.isEmpty ? nil : problems
@@ -29,7 +31,7 @@ private struct HealthResponder: Sendable {
         health.missing = missing.isEmpty ? nil : missing
         let stalls = service.health.stalls
         health.stalls = stalls.isEmpty ? nil : stalls
-        return query.reply(health)
+        return queries.map { $0.reply(health) }
     }
 
     private func checked() async -> ServiceHealth {
@@ -84,8 +86,8 @@ extension Subscription {
         check: @escaping @Sendable (inout ServiceHealth) async throws -> Void
     ) {
         let responder = HealthResponder(reporter: reporter, service: service, dependency: dependency, check: check)
-        let handler = Handler(RouteTable.route(of: reporter), responder.handle)
-        self.init(QueueName.health(of: reporter), handlers: [handler], batchLimit: 1)
+        let handler = Handler(RouteTable.route(of: reporter), isForBatches: true, isDefault: false, responder.handle)
+        self.init(QueueName.health(of: reporter), handlers: [handler], batchLimit: 16)
         needsDependency = false
     }
 }

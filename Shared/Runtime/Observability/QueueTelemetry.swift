@@ -24,6 +24,7 @@ final class QueueTelemetry: Sendable {
     /// Counts handled messages, and records how long that took.
     func handled(_ count: Int, within time: Duration) {
         consumed.increment(by: count)
+        workload.recordHandled(count)
         processing.recordNanoseconds(time.nanoseconds)
     }
 
