@@ -151,7 +151,9 @@ let package = Package(
             path: "Shared/Drivers/Management", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
         shared("Presentation/Languages", ["CarameloContract", "CarameloTime"]),
         shared("Presentation/HTML", ["CarameloContract", "CarameloLanguages"]),
-        shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
+        shared(
+            "Presentation/Health",
+            ["CarameloClient", "CarameloContract", "CarameloHTML", "CarameloLanguages", "CarameloLocking"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared("Presentation/Ledger", ["CarameloContract", "CarameloLanguages", "CarameloTime", "CarameloWorkbook"]),
         shared(
@@ -294,7 +296,7 @@ let editTests = [
         "Bookings",
         [
             "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloHistory",
-            "CarameloLanguages", "CarameloLedger", "CarameloTime", "CarameloWorkbook",
+            "CarameloHTML", "CarameloLanguages", "CarameloLedger", "CarameloTime", "CarameloWorkbook",
         ]),
     tests("Smoke", in: "System", of: "CarameloSupport", ["CarameloClient", "CarameloContract", "CarameloMailServer"]),
 ]

@@ -1,38 +1,75 @@
+import CarameloContract
 import CarameloHTML
 import CarameloHealth
-import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloTime
 import CarameloWebPages
 
-/// The health page, which shows the same report as `bookings health`.
+/// The health page, which shows the findings of `bookings health` above a live picture of the system.
 extension Pages {
     /// This page reads nothing from Redis, so it also works while Redis is down.
-    func health(_ context: RequestContext, _ replies: HealthReplies) -> Response {
-        let view = HealthView(report: HealthReport(replies, in: context.language), context: context)
-        return context.page(context.localized("Health", "Estado")) {
-            tag("h1") { context.localized("Health", "Estado del sistema") }
-            view.summary
-            actions { linkButton(context.localized("Check again", "Revisar de nuevo"), "/health") }
-            if view.report.status != .unreachable {
-                view.steps
-                view.servers
+    func health(_ context: RequestContext) async throws -> Response {
+        let watch = try await healthMonitor.view()
+        func wallTime(_ time: Double) -> WallTime {
+            forecasts.clock.wallTime(watch.start.advanced(bySeconds: Int(time)))
+        }
+        let history = watch.history
+        let view = HealthView(
+            report: HealthReport(history.latest?.replies ?? HealthReplies(), in: context.language), context: context)
+        let picture = SystemPicture(history, showing: .latest, in: context.language) { wallTime($0).second }
+        let checked = history.lastReply.map(wallTime).map { "\($0.second) (\($0.zone))" }
+        let isCurrent = history.latest?.lastReply != nil
+        return context.page(context.localized("Health", "Estado"), refresh: 5) {
+            tag("div", ["id": "live", "class": "health", "data-seconds": "1"]) {
+                tag("h1") { context.localized("Health", "Estado del sistema") }
+                view.checkTime(checked, isCurrent: isCurrent)
+                tag("div", ["class": "findings"]) { view.findings }
+                tag("div", ["class": "changes"]) {
+                    tag("h2") { context.localized("What changed", "Qué cambió") }
+                    picture.incidentList(limit: 5)
+                }
+                tag("div", ["class": isCurrent ? "system" : "system outdated"]) { picture.html }
                 view.waiting
             }
         }
     }
 }
 
-/// Renders the sections of a health report.
+/// Renders the texts and the table of the health page.
 private struct HealthView {
     let report: HealthReport
     let context: RequestContext
 
-    @HTMLBuilder var summary: HTML {
-        if report.status == .ok {
-            tag("p", ["class": "good"]) { report.summary(in: context.language) }
-        } else {
-            alert(report.summary(in: context.language))
+    /// The time of the latest check that had replies. The warning about stats is visible only when the page's script
+    /// fails to refresh the page.
+    func checkTime(_ time: String?, isCurrent: Bool) -> HTML {
+        let last = time.map {
+            context.localized(" The last check was at \($0).", " La última revisión fue a las \($0).")
+        }
+        return tag("div", ["class": "checked"]) {
+            if let time, isCurrent {
+                tag("p", ["class": "current quiet"]) {
+                    context.localized("Checked at \(time)", "Revisado a las \(time)")
+                }
+            } else {
+                tag("p", ["class": "current warning"]) {
+                    context.localized("▲ Out of date: no replies arrive.", "▲ Desactualizado: no llegan respuestas.")
+                    last ?? ""
+                }
+            }
+            tag("p", ["class": "unreachable warning"]) {
+                context.localized(
+                    "▲ Out of date: stats does not respond, or your login has expired.",
+                    "▲ Desactualizado: stats no responde, o su sesión venció.")
+                last ?? ""
+            }
+        }
+    }
+
+    @HTMLBuilder var findings: HTML {
+        tag("p", ["class": report.status == .ok ? "good" : "alert"]) {
+            (report.status == .ok ? "✓ " : "✕ ") + report.summary(in: context.language)
         }
         for finding in report.findings {
             tag("p") {
@@ -48,87 +85,34 @@ private struct HealthView {
         }
     }
 
-    var steps: HTML {
-        let headings = [
-            context.localized("Step", "Paso"), context.localized("State", "Estado"),
-            context.localized("Consumers", "Consumidores"),
-            context.localized("Backlog", "En cola"),
-        ]
-        let rows = report.steps.map { step in
-            [
-                nameCell(step.step.name(in: context.language), of: step.service), state(step.state),
-                number(step.consumers), number(step.messages),
-            ]
-        }
-        return section(
-            context.localized("A booking's way", "El camino de una reserva"), headings, rows, numbers: [2, 3])
-    }
-
-    var servers: HTML {
-        let headings = [context.localized("Server", "Servidor"), context.localized("State", "Estado")]
-        let rows = report.servers.map { server in
-            // The detail of a failure is shown in its finding instead.
-            let note = server.state == .ok ? server.detail : nil
-            return [nameCell(server.name, of: server.service), state(server.state, note: note)]
-        }
-        return section(context.localized("Servers", "Servidores"), headings, rows, numbers: [])
-    }
-
     var waiting: HTML {
-        let headings = [
-            context.localized("What", "Qué"), context.localized("Count", "Cantidad"),
-            context.localized("Oldest", "Más antiguo"),
-        ]
-        let rows = report.waiting.map { name, waiting, requestID in
-            [nameCell(name(in: context.language)), number(waiting.count), oldest(waiting, requestID)]
-        }
-        return section(context.localized("Waiting work", "Lo que espera"), headings, rows, numbers: [1])
-    }
-
-    /// - Parameter numbers: the columns that are right-aligned.
-    private func section(_ title: String, _ headings: [String], _ rows: [[HTML?]], numbers: Set<Int>) -> HTML {
-        func style(_ column: Int) -> String? { numbers.contains(column) ? "number" : nil }
-        let head = headings.enumerated().map { column, heading in
-            tag("th", ["scope": "col", "class": style(column)]) { heading }
-        }
-        let body = rows.map { row in
-            // A phone shows each cell as a line with its label.
-            let cells = row.enumerated().map { column, cell in
-                let label = column > 0 && cell != nil ? headings[column] : nil
-                return tag("td", ["data-label": label, "class": style(column)]) { cell ?? HTML() }
-            }
-            return tag("tr") { HTML(cells) }
-        }
+        let count = context.localized("Count", "Cantidad")
+        let age = context.localized("Oldest", "Más antiguo")
         return tag("section") {
-            tag("h2") { title }
+            tag("h2") { context.localized("Waiting work", "Lo que espera") }
             tag("table", ["class": "statistics"]) {
-                tag("thead") { tag("tr") { HTML(head) } }
-                tag("tbody") { HTML(body) }
+                tag("thead") {
+                    tag("tr") {
+                        tag("th", ["scope": "col"]) { context.localized("What", "Qué") }
+                        tag("th", ["scope": "col", "class": "number"]) { count }
+                        tag("th", ["scope": "col"]) { age }
+                    }
+                }
+                tag("tbody") {
+                    for (name, waiting, requestID) in report.waiting {
+                        let oldest = oldest(waiting, requestID)
+                        // A phone shows each cell as a line with its label.
+                        tag("tr") {
+                            tag("td") { tag("strong") { name(in: context.language) } }
+                            tag("td", ["data-label": count, "class": "number"]) {
+                                waiting.count.map(context.formatter.count) ?? "?"
+                            }
+                            tag("td", ["data-label": oldest == nil ? nil : age]) { oldest ?? HTML() }
+                        }
+                    }
+                }
             }
         }
-    }
-
-    private func nameCell(_ name: String, of service: String? = nil) -> HTML? {
-        let capitalized = name.prefix(1).uppercased() + String(name.dropFirst())
-        return tag("span") {
-            tag("strong") { capitalized }
-            if let service { tag("span", ["class": "quiet"]) { " \(service)" } }
-        }
-    }
-
-    private func state(_ state: HealthReport.State, note: String? = nil) -> HTML? {
-        tag("span") {
-            if state.isProblem {
-                tag("strong", ["class": "bad"]) { state.name(in: context.language) }
-            } else {
-                state.name(in: context.language)
-            }
-            if let note { tag("span", ["class": "quiet"]) { " (\(note))" } }
-        }
-    }
-
-    private func number(_ number: Int?) -> HTML? {
-        HTML(text: number.map(context.formatter.count) ?? HealthReport.State.unknown.name(in: context.language))
     }
 
     private func oldest(_ waiting: HealthReport.Waiting, _ requestID: String?) -> HTML? {

@@ -16,6 +16,7 @@ struct Pages: Sendable {
     let currency: InstallationCurrency
     let queries: QueryClient
     let commentQueries: QueryClient
+    let healthMonitor: HealthMonitor
     let assistant = AssistantPresence()
     let ledgerDownloads = DownloadSlots(limit: 4)
     let logger: Logger
@@ -36,6 +37,7 @@ struct Pages: Sendable {
         self.forecasts = forecasts
         forecastCache = ForecastCache(forecasts)
         queries = QueryClient("stats page", of: service, timeout: .seconds(5))
+        healthMonitor = HealthMonitor(queries.connection)
         let letters = try OtherPage.letters.link(service.settings)
         deadLetterPageURL = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
         logger = service.logger
@@ -48,7 +50,8 @@ struct Pages: Sendable {
                 (LocalizedText("Flights", "Vuelos"), "/flights"),
                 (LocalizedText("Comments", "Comentarios"), "/comments"),
                 (LocalizedText("Health", "Estado"), "/health"),
-            ] + letters, languages: [.spanish, .english], style: Embedded.statistics_css,
+            ] + letters, languages: [.spanish, .english],
+            style: Embedded.statistics_css + Embedded.health_css + "\(SystemPicture.style)",
             script: Embedded.follow_js, icon: Embedded.icon_svg,
             hint: "The command line (bookings report) works without it.", service: service)
     }
@@ -70,7 +73,7 @@ struct Pages: Sendable {
             site.post("/booking/resend", resend)
             site.get("/flights", showingSales(flights))
             site.get("/comments", comments)
-            site.get("/health") { health($0, await HealthReplies(asking: queries.connection)) }
+            site.get("/health", health)
             site.get("/ask", askSuggestion)
             site.post("/ask", ask, for: .read)
         }

@@ -39,7 +39,7 @@ package struct HTML: Sendable {
     }
 
     /// A `style` element with these style sheets. CSS cannot be escaped, so only literals are accepted.
-    package static func style(_ sheets: StaticString...) -> HTML {
+    package static func style(_ sheets: [StaticString]) -> HTML {
         var content = HTML()
         content.markup = sheets.map { "\($0)" }.joined(separator: "\n")
         return HTML(tag: "style", [:], content: content)

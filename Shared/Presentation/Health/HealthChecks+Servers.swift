@@ -68,6 +68,12 @@ extension HealthChecks {
         let errors = HealthReporter.allCases.compactMap { replies.failures[$0] }
         let causes = errors.compactMap { cause(of: $0, service: nil) }
         if let cause = causes.first(where: { $0.code == "refused" }) ?? causes.first { return cause }
+        if !replies.hasBrokerResponded {
+            let text = localized(
+                "RabbitMQ does not respond, or all services are stopped",
+                "RabbitMQ no responde, o todos los servicios están detenidos")
+            return Finding(level: .problem, code: "nobody_replies", service: nil, text: text, fix: brokerAdvice)
+        }
         return Finding(
             level: .problem, code: "nobody_replies", service: nil,
             text: localized(
@@ -81,6 +87,12 @@ extension HealthChecks {
                     + "`dead-letter doctor` detecta colas y enlaces faltantes, y `bookings broker setup` los crea"))
     }
 
+    private var brokerAdvice: String {
+        localized(
+            "check that RabbitMQ runs (`rabbitmq-diagnostics check_running`), then the network and `AMQP_URL`",
+            "revise que RabbitMQ funcione (`rabbitmq-diagnostics check_running`), luego la red y `AMQP_URL`")
+    }
+
     /// The finding for an error that the broker has caused; nil for any other error.
     func cause(of error: ClientError, service: String?) -> Finding? {
         func problem(_ code: String, _ text: String, _ fix: String) -> Finding {
@@ -91,9 +103,7 @@ extension HealthChecks {
             return problem(
                 "broker_unreachable",
                 localized("the broker can't be reached: \(reason)", "no hay conexión con el broker: \(reason)"),
-                localized(
-                    "check that RabbitMQ runs (`rabbitmq-diagnostics check_running`), then the network and `AMQP_URL`",
-                    "revise que RabbitMQ funcione (`rabbitmq-diagnostics check_running`), luego la red y `AMQP_URL`"))
+                brokerAdvice)
         case .blocked(let reason):
             return problem(
                 "broker_blocked",

@@ -32,6 +32,7 @@ extension HealthChecks {
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         // A service stops consuming while its server fails, and that failure already has a finding.
         if isFailing(service) { return nil }
+        if let reporter, let count = replies.silentReplicas[reporter], count > 0 { return silent(count, of: service) }
         if !idle.isEmpty { return unconsumed(service, idle) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
     }
@@ -58,6 +59,19 @@ extension HealthChecks {
         let fix = localized(
             "check again; then read its `/readyz` and its log, and restart \(service). Nothing is lost",
             "revise de nuevo; luego lea su `/readyz` y su registro, y reinicie \(service). No se pierde nada")
+        return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
+    }
+
+    private func silent(_ count: Int, of service: String) -> Finding {
+        let replicas = formatter.count(count, "replica", "réplica")
+        let text = localized(
+            "\(service) has \(replicas) without a reply, frozen or overloaded. Messages that such a replica holds wait",
+            "\(service) tiene \(replicas) sin respuesta, por congelamiento o sobrecarga. Los mensajes que retiene esperan"
+        )
+        let fix = localized(
+            "restart the replica whose `/readyz` does not respond, or wait until the broker disconnects it. "
+                + "Nothing is lost",
+            "reinicie la réplica cuyo `/readyz` no responde, o espere a que el broker la desconecte. No se pierde nada")
         return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
     }
 

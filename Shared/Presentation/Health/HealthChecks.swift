@@ -62,9 +62,9 @@ struct HealthChecks {
     /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is
     /// assessed by its queues instead.
     func isUnresponsive(_ reporter: HealthReporter) -> Bool {
-        guard replies.byService[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else {
-            return false
-        }
+        guard replies.byService[reporter] == nil, !replies.awaited.contains(reporter),
+            !missing.contains(QueueName.health(of: reporter))
+        else { return false }
         if reporter.hasServer { return true }
         guard case .noAnswer = replies.failures[reporter] else { return false }
         return replies.isListening(reporter)

@@ -11,6 +11,12 @@ package struct HealthReplies: Sendable {
     package var currencies: [HealthReporter: Set<Currency>] = [:]
     /// booking-intake's first reply, if it was queried again. The comparison shows whether its backlogs make progress.
     package var earlier: ServiceHealth?
+    /// The services that have only just been queried, so that a missing reply is no problem yet.
+    var awaited: Set<HealthReporter> = []
+    /// The number of each service's replicas that are connected to the broker, but have stopped replying.
+    var silentReplicas: [HealthReporter: Int] = [:]
+    /// Whether the broker has just accepted a connection. If not, a frozen broker can explain missing replies.
+    var hasBrokerResponded = true
 
     /// The default timeout. A service waits up to 2 s for its server, so this leaves enough time for the reply.
     package static let timeout = Duration.seconds(5)
@@ -22,7 +28,7 @@ package struct HealthReplies: Sendable {
     /// The codes of the findings that may be transient.
     private static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
     /// The maximum number of replicas that are queried for each service.
-    private static let maxReplicas = 32
+    static let maxReplicas = 32
 
     /// Queries all replicas of all services.
     ///
@@ -90,12 +96,12 @@ package struct HealthReplies: Sendable {
         byService.merge(latest) { $1 }
     }
 
-    private static func reply(
-        of reporter: HealthReporter, by client: BookingClient, timeout: Duration
+    static func reply(
+        of reporter: HealthReporter, to query: HealthQuery = HealthQuery(), by client: BookingClient, timeout: Duration
     ) async -> Result<ServiceHealth, ClientError> {
         do throws(ClientError) {
             let response = try await client.ask(
-                reporter.routingKey, HealthQuery(), as: ServiceHealth.self, timeout: timeout)
+                reporter.routingKey, query, as: ServiceHealth.self, timeout: timeout)
             switch response {
             case .answered(let health): return .success(health)
             case .failed(let reply): return .failure(.unreadable(reply.detail ?? reply.rawCode ?? "a refusal"))
@@ -114,7 +120,7 @@ package struct HealthReplies: Sendable {
 
 extension ServiceHealth {
     /// Merges the problems that another replica of the service reports into this reply.
-    fileprivate func addingProblems(of other: ServiceHealth) -> ServiceHealth {
+    func addingProblems(of other: ServiceHealth) -> ServiceHealth {
         var merged = self
         if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }
         merged.stalls = (stalls ?? []) + (other.stalls ?? [])

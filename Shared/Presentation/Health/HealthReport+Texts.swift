@@ -42,16 +42,17 @@ extension HealthReport.State {
 }
 
 extension HealthReport.Waiting {
-    /// How long the oldest item has waited, such as `4 min`. The units are the same in both languages.
-    package var age: String? {
-        seconds.map { seconds in
-            switch seconds {
-            case ..<120: "\(seconds) s"
-            case ..<7_200: "\(seconds / 60) min"
-            case ..<172_800: "\(seconds / 3_600) h"
-            default: "\(seconds / 86_400) d"
-            }
-        }
+    /// How long the oldest item has waited.
+    package var age: String? { seconds.map(durationText) }
+}
+
+/// A duration such as `4 min`. The units are the same in both languages.
+func durationText(seconds: Int) -> String {
+    switch seconds {
+    case ..<120: "\(seconds) s"
+    case ..<7_200: "\(seconds / 60) min"
+    case ..<172_800: "\(seconds / 3_600) h"
+    default: "\(seconds / 86_400) d"
     }
 }
 

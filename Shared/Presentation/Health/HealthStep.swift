@@ -24,6 +24,8 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
 
     var service: String { Self.service(consuming: queues[0]) }
 
+    var reporter: HealthReporter? { HealthReporter(rawValue: service) }
+
     /// Whether an installation may lack the service.
     var isOptional: Bool { self == .assistant }
 

@@ -4,14 +4,16 @@ import Foundation
 /// A self-contained HTML page for a report. It follows the reader's light or dark theme and fits on a phone's screen.
 package struct Page {
     private let title: String
-    private let style: StaticString
+    private let styles: [StaticString]
     private let header: HTML
     private let main: HTML
 
-    /// - Parameter style: CSS that is added to the style sheet that all reports share.
-    package init(title: String, style: StaticString, @HTMLBuilder header: () -> HTML, @HTMLBuilder main: () -> HTML) {
+    /// - Parameter styles: CSS that is added to the style sheet that all reports share.
+    package init(
+        title: String, style styles: StaticString..., @HTMLBuilder header: () -> HTML, @HTMLBuilder main: () -> HTML
+    ) {
         self.title = title
-        self.style = style
+        self.styles = styles
         self.header = header()
         self.main = main()
     }
@@ -23,7 +25,7 @@ package struct Page {
                 tag("meta", ["charset": "utf-8"])
                 tag("meta", ["name": "viewport", "content": "width=device-width, initial-scale=1"])
                 tag("title") { "\(title) – Caramelo" }
-                HTML.style(Self.commonStyle, style)
+                HTML.style([Self.commonStyle] + styles)
             }
             tag("body") {
                 tag("header") { header }

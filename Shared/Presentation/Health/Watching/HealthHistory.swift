@@ -1,0 +1,63 @@
+import CarameloContract
+import CarameloLanguages
+
+/// The measurements and incidents of an installation over the time of watching it.
+package struct HealthHistory: Sendable {
+    /// A quantity that is drawn over time.
+    enum Measure: Hashable {
+        case replicas(HealthStep)
+        case rate(HealthStep)
+        case backlog(HealthStep)
+        case retries, quarantined, openLetters
+    }
+
+    private(set) var times: [Double] = []
+    /// The value of each measure at each of the ``times``; nil where it is unknown.
+    private(set) var values: [Measure: [Double?]] = [:]
+    package private(set) var latest: HealthSample?
+    /// When the newest reply arrived.
+    package private(set) var lastReply: Double?
+    private var log = IncidentLog()
+
+    package init() {}
+
+    /// The incidents, oldest first.
+    package var incidents: [Incident] { log.incidents.sorted { ($0.begins, $0.code) < ($1.begins, $1.code) } }
+
+    /// The total backlog of the steps and retry queues in the latest sample; nil if a count is unknown.
+    package var backlog: Int? {
+        let measures = HealthStep.allCases.filter { !$0.isOptional }.map(Measure.backlog) + [.retries]
+        let counts = measures.compactMap { values[$0]?.last ?? nil }
+        return counts.count == measures.count ? Int(counts.reduce(0, +)) : nil
+    }
+
+    /// The number of replicas that have replied at some time, but no longer do so.
+    package var endedReplicas: Int { log.lastSeen.values.count { $0 < (lastReply ?? 0) - RecentReplies.maxAge } }
+
+    package mutating func add(_ sample: HealthSample) {
+        let report = HealthReport(sample.replies, in: .english)
+        latest = sample
+        lastReply = sample.lastReply ?? lastReply
+        log.add(sample, report)
+        times.append(sample.time)
+        for step in report.steps {
+            append(step.step.reporter.flatMap(sample.replyingReplicas) ?? step.consumers, to: .replicas(step.step))
+            append(step.messages, to: .backlog(step.step))
+            values[.rate(step.step), default: []].append(sample.rates[step.step])
+        }
+        append(report.retries.count, to: .retries)
+        append(report.quarantined.count, to: .quarantined)
+        append(report.letters.count, to: .openLetters)
+    }
+
+    package mutating func forget(before time: Double) {
+        let count = times.prefix { $0 < time }.count
+        times.removeFirst(count)
+        values = values.mapValues { Array($0.dropFirst(count)) }
+        log.forget(before: time)
+    }
+
+    private mutating func append(_ count: Int?, to measure: Measure) {
+        values[measure, default: []].append(count.map(Double.init))
+    }
+}

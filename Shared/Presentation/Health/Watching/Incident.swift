@@ -1,0 +1,114 @@
+import CarameloContract
+import CarameloLanguages
+
+/// A change that was observed in an installation. Times are seconds since the watch began.
+package struct Incident: Sendable, Equatable {
+    package enum Kind: Sendable, Hashable {
+        /// No replica of a required service is connected.
+        case stopped(HealthReporter)
+        /// Fewer replicas are connected than before. A crash and a deliberate stop look the same.
+        case replicasLost(HealthReporter)
+        case replicasAdded(HealthReporter)
+        /// A new replica has taken the place of another replica between two samples.
+        case replicaReplaced(HealthReporter)
+        /// A replica is connected, but does not reply.
+        case silent(HealthReporter)
+        /// A step does not work, although its service replies and its server works.
+        case stalled(HealthStep)
+        case serverFailed(HealthReporter)
+        /// No service replies.
+        case noReplies
+    }
+
+    package let kind: Kind
+    package let begins: Double
+    /// Nil while the incident lasts.
+    package var ends: Double?
+    /// The number of replicas before and after the change, if it changed that number.
+    var before: Int?
+    var after: Int?
+    /// Whether the incident ended only because another fault of its service began.
+    var isSuperseded = false
+
+    /// The service that the incident concerns; nil if it concerns the whole installation.
+    var service: HealthReporter? { kind.service }
+
+    /// Whether the incident is anything other than an added replica.
+    package var isFault: Bool { if case .replicasAdded = kind { false } else { true } }
+
+    /// Whether the incident is a fault of this step, of its service or of that service's server.
+    func affects(_ step: HealthStep) -> Bool {
+        if case .stalled(let stalled) = kind { return stalled == step }
+        return isFault && service != nil && service == step.reporter
+    }
+
+    /// The kind's name, for scripts.
+    package var code: String {
+        switch kind {
+        case .stopped: "stopped"
+        case .replicasLost: "replicas-lost"
+        case .replicasAdded: "replicas-added"
+        case .replicaReplaced: "replica-replaced"
+        case .silent: "no-reply"
+        case .stalled: "stalled"
+        case .serverFailed: "server-failed"
+        case .noReplies: "nobody-replies"
+        }
+    }
+
+    /// The name of the affected service, step or server.
+    package var subject: LocalizedText {
+        switch kind {
+        case .stalled(let step): step.name
+        case .serverFailed(let service): service.server
+        default: service.map { LocalizedText(stringLiteral: $0.rawValue) } ?? LocalizedText("all", "todos")
+        }
+    }
+
+    /// What happened, such as `pricing stopped (2 → 0 replicas)`.
+    package var text: LocalizedText {
+        let isOne = abs((before ?? 0) - (after ?? 0)) == 1
+        let replicas = isOne ? LocalizedText("a replica", "una réplica") : LocalizedText("replicas", "réplicas")
+        let event =
+            switch kind {
+            case .stopped: subject + LocalizedText(" stopped", " se detuvo")
+            case .replicasLost: subject + LocalizedText(" lost ", " perdió ") + replicas
+            case .replicasAdded: subject + LocalizedText(" gained ", " ganó ") + replicas
+            case .replicaReplaced: subject + LocalizedText(" restarted a replica", " reinició una réplica")
+            case .silent: subject + LocalizedText(": a replica stopped replying", ": una réplica dejó de responder")
+            case .stalled: LocalizedText("the step ", "el paso ") + subject + LocalizedText(" stalled", " se atascó")
+            case .serverFailed: subject + LocalizedText(" failed", " falló")
+            case .noReplies:
+                LocalizedText(
+                    "RabbitMQ or all services stopped replying", "RabbitMQ o todos los servicios no responden")
+            }
+        guard let before, let after else { return event }
+        let counts = "\(before) → \(after)"
+        guard case .stopped = kind else { return event + LocalizedText(" (\(counts))", " (\(counts))") }
+        return event + LocalizedText(" (\(counts) replicas)", " (\(counts) réplicas)")
+    }
+
+    /// Whether the installation has recovered by `time`; nil for an incident without a duration.
+    package func outcome(at time: Double) -> LocalizedText? {
+        if ends == begins { return nil }
+        let length = durationText(seconds: Int(((ends ?? time) - begins).rounded()))
+        if isSuperseded { return LocalizedText("lasted \(length)", "duró \(length)") }
+        if ends != nil { return LocalizedText("recovered after \(length)", "se recuperó tras \(length)") }
+        if case .replicasLost = kind {
+            return LocalizedText("not replaced for \(length)", "sin reemplazo hace \(length)")
+        }
+        return LocalizedText("not recovered for \(length)", "sin recuperarse hace \(length)")
+    }
+}
+
+extension Incident.Kind {
+    var service: HealthReporter? {
+        switch self {
+        case .stopped(let service), .replicasLost(let service), .replicasAdded(let service),
+            .replicaReplaced(let service), .silent(let service), .serverFailed(let service):
+            service
+        case .stalled(let step): step.reporter
+        case .noReplies: nil
+        }
+    }
+}

@@ -1,0 +1,139 @@
+import CarameloClient
+import CarameloContract
+
+/// The latest health reply of each replica. It decides which queries to send next, and turns the replies into samples.
+/// Times are seconds since the watch began.
+struct RecentReplies: Sendable {
+    private struct Reply: Sendable {
+        let health: ServiceHealth
+        let arrival: Double
+        let firstArrival: Double
+        /// The replica's messages per second since its previous reply, by queue.
+        var rates: [String: Double]?
+    }
+
+    /// How long a query waits for its reply. It is below ``maxAge``, so that an error is known when a reply expires.
+    static let timeout = 4.0
+    /// How long a reply describes its replica. A replica that has not replied for about this long is silent.
+    static let maxAge = 5.0
+    /// A replica is late if its latest reply is older than this.
+    private static let lateAge = maxAge / 2
+    /// How long a service is not queried after a refusal, which closes the client's channel.
+    private static let refusalPause = 30.0
+
+    private let start: Double
+    /// The replies by replica id. Replicas of releases up to 1.0 have no id, and share the empty string.
+    private var replies: [HealthReporter: [String: Reply]] = [:]
+    private var failures: [HealthReporter: (error: ClientError, time: Double)] = [:]
+    private var counts: (queues: [ServiceHealth.Queue], source: HealthReporter, arrival: Double)?
+    private var lateSince: [HealthReporter: Double] = [:]
+    private var hasEverReplied: Set<HealthReporter> = []
+    /// booking-intake's unexpired replies. The oldest shows whether the pending bookings make progress.
+    private var repliesOfIntake: [Reply] = []
+
+    init(at time: Double) { start = time }
+
+    /// A query for each replica; the broker distributes them round-robin. Only one query asks for the queues' counts,
+    /// unless the previous counts have not arrived.
+    func queries(at time: Double) -> [(HealthReporter, HealthQuery)] {
+        let source = counts.flatMap { time - $0.arrival < 1.5 ? $0.source : nil }
+        return HealthReporter.allCases.filter { !isPaused($0, at: time) }.flatMap { reporter in
+            let count = min(max(consumers(of: reporter) ?? 0, reporter.hasServer ? 1 : 0), HealthReplies.maxReplicas)
+            return (0..<count).map { index in
+                var query = HealthQuery()
+                query.omitsQueues = index > 0 || reporter != source ?? reporter
+                return (reporter, query)
+            }
+        }
+    }
+
+    mutating func record(_ result: Result<ServiceHealth, ClientError>, of reporter: HealthReporter, at time: Double) {
+        switch result {
+        case .failure(let error): failures[reporter] = (error, time)
+        case .success(let health):
+            failures[reporter] = nil
+            hasEverReplied.insert(reporter)
+            if !health.queues.isEmpty { counts = (health.queues, reporter, time) }
+            record(health, of: reporter, at: time)
+        }
+    }
+
+    private mutating func record(_ health: ServiceHealth, of reporter: HealthReporter, at time: Double) {
+        let id = health.replica?.id ?? ""
+        let previous = replies[reporter]?[id]
+        var reply = Reply(health: health, arrival: time, firstArrival: previous?.firstArrival ?? time)
+        if let old = previous?.health.replica, let new = health.replica {
+            let seconds = Double(new.uptime - old.uptime) / 1_000
+            // A second reply in the same round would give an erratic rate.
+            guard seconds >= 0.5 else { return }
+            reply.rates = new.handled.merging(old.handled, uniquingKeysWith: -).mapValues { Double($0) / seconds }
+        }
+        replies[reporter, default: [:]][id] = reply
+        if reporter == .bookingIntake { repliesOfIntake.append(reply) }
+    }
+
+    /// The current state; `nil` while the first replies are awaited.
+    mutating func sample(at time: Double) -> HealthSample? {
+        guard counts != nil || time - start >= Self.maxAge else { return nil }
+        replies = replies.mapValues { $0.filter { time - $0.value.arrival < Self.maxAge } }
+        repliesOfIntake.removeAll { time - $0.arrival >= Self.maxAge }
+        var sample = HealthSample(time: time)
+        sample.lastReply = replies.values.flatMap(\.values).map(\.arrival).max()
+        sample.replies.hasBrokerResponded = false
+        sample.replies.earlier = repliesOfIntake.first?.health
+        for reporter in HealthReporter.allCases { add(reporter, to: &sample) }
+        return sample
+    }
+
+    private mutating func add(_ reporter: HealthReporter, to sample: inout HealthSample) {
+        let time = sample.time
+        let counts = counts.flatMap { time - $0.arrival < Self.maxAge ? $0 : nil }
+        let connected = counts == nil ? nil : consumers(of: reporter)
+        // If there are more replies than connected replicas, the oldest replies are from replicas that are gone.
+        let newestFirst = replies[reporter, default: [:]].values.sorted { $0.arrival > $1.arrival }
+        let current = newestFirst.enumerated()
+            .filter { $0.offset < connected ?? .max || $0.element.arrival > counts?.arrival ?? time }.map(\.element)
+        let punctual = current.filter { time - $0.arrival < Self.lateAge }
+        let hasIDs = punctual.allSatisfy { $0.health.replica != nil }
+        let late = hasIDs ? min(connected ?? 0, HealthReplies.maxReplicas) - punctual.count : 0
+        // If all replies are late, the broker is the likely cause.
+        let areOthersPunctual = time - (sample.lastReply ?? 0) < Self.lateAge
+        let isLate = late > 0 && areOthersPunctual && !isPaused(reporter, at: time)
+        lateSince[reporter] = isLate ? lateSince[reporter] ?? time : nil
+        let isSilent = lateSince[reporter].map { time - $0 >= Self.lateAge } ?? false
+
+        sample.replicaCounts[reporter] = connected
+        sample.replies.silentReplicas[reporter] = isSilent ? late : nil
+        if var health = current.first?.health {
+            for other in current.dropFirst() { health = health.addingProblems(of: other.health) }
+            health.queues = counts?.queues ?? []
+            sample.replies.byService[reporter] = health
+            sample.replies.currencies[reporter] = Set(current.map { Currency(known: $0.health.currency) })
+        } else if lateSince[reporter] != nil, !isSilent {
+            sample.replies.awaited.insert(reporter)
+        } else if let failure = failures[reporter], time - failure.time < Self.maxAge || isPaused(reporter, at: time) {
+            sample.replies.failures[reporter] = failure.error
+        }
+        // A new replica is listed when counts that include it have arrived.
+        for reply in current where reply.firstArrival + 0.5 < counts?.arrival ?? 0 {
+            guard let replica = reply.health.replica else { continue }
+            let startTime = reply.arrival - Double(replica.uptime) / 1_000
+            sample.replicas.append(HealthSample.Replica(id: replica.id, service: reporter, startTime: startTime))
+        }
+        let rates = punctual.compactMap(\.rates)
+        for step in HealthStep.allCases where step.reporter == reporter && (!rates.isEmpty || connected == 0) {
+            sample.rates[step] = rates.flatMap { rates in step.queues.compactMap { rates[$0] } }.reduce(0, +)
+        }
+    }
+
+    /// The number of consumers of a service's health queue. Each replica has exactly one, whereas some other queues
+    /// have a single consumer in total.
+    private func consumers(of reporter: HealthReporter) -> Int? {
+        counts?.queues.first { $0.queue == QueueName.health(of: reporter) }?.consumers
+    }
+
+    private func isPaused(_ reporter: HealthReporter, at time: Double) -> Bool {
+        guard let failure = failures[reporter], case .refused = failure.error else { return false }
+        return !hasEverReplied.contains(reporter) && time - failure.time < Self.refusalPause
+    }
+}

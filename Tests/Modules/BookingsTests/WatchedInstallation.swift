@@ -1,0 +1,95 @@
+import CarameloClient
+import CarameloContract
+import CarameloLanguages
+
+@testable import CarameloHealth
+
+/// A model of an installation that replies to the sampler's queries, on a clock that advances a second at a time.
+struct WatchedInstallation {
+    struct Replica {
+        let id: String
+        let start: Double
+        var isFrozen = false
+        /// Whether the replica has release 1.0, whose replies lack an id.
+        var isOld = false
+    }
+
+    var replicas: [HealthReporter: [Replica]] = [:]
+    var isBrokerDown = false
+    var isDatabaseDown = false
+    /// The messages a second that each replica of pricing handles.
+    static let pricingRate = 20
+    private(set) var history = HealthHistory()
+    private(set) var time = 0.0
+    private var recent = RecentReplies(at: 0)
+
+    /// Watches two replicas of each required service for five seconds.
+    init() {
+        for service in HealthReporter.allCases where service != .assistant {
+            replicas[service] = (1...2).map { Replica(id: "\(service) \($0)", start: -100) }
+        }
+        watch(seconds: 5)
+    }
+
+    mutating func start(_ service: HealthReporter) {
+        replicas[service, default: []].append(Replica(id: "\(service) at \(time)", start: time - 0.2))
+    }
+
+    mutating func watch(seconds: Int) {
+        for _ in 0..<seconds {
+            var turns: [HealthReporter: Int] = [:]
+            for (service, query) in recent.queries(at: time) {
+                let all = replicas[service] ?? []
+                guard !all.isEmpty, !isBrokerDown else {
+                    recent.record(.failure(.noAnswer("reply", within: .zero)), of: service, at: time)
+                    continue
+                }
+                // The broker's round-robin does not restart with each round.
+                let replica = all[(Int(time) + turns[service, default: 0]) % all.count]
+                turns[service, default: 0] += 1
+                if !replica.isFrozen {
+                    recent.record(.success(reply(of: replica, service, to: query)), of: service, at: time + 0.1)
+                }
+            }
+            if let sample = recent.sample(at: time + 0.5) { history.add(sample) }
+            time += 1
+        }
+    }
+
+    /// The incidents as the page words them.
+    var incidents: [String] {
+        history.incidents.map { incident in
+            let outcome = incident.outcome(at: time - 0.5).map { ": " + $0(in: .english) }
+            return incident.text(in: .english) + (outcome ?? "")
+        }
+    }
+
+    var problems: [String] {
+        let report = HealthReport(history.latest?.replies ?? HealthReplies(), in: .english)
+        return report.findings.filter { $0.level == .problem }.map(\.code)
+    }
+
+    func latest(_ measure: HealthHistory.Measure) -> Double? { history.values[measure]?.last ?? nil }
+
+    private func reply(of replica: Replica, _ service: HealthReporter, to query: HealthQuery) -> ServiceHealth {
+        var health = ServiceHealth(of: service)
+        let uptime = time - replica.start
+        let handled = service == .pricing ? [QueueName.accepted: Int(uptime) * Self.pricingRate] : [:]
+        if !replica.isOld { health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled) }
+        guard service.hasServer else { return health }
+        let problem = service == .bookingIntake && isDatabaseDown ? "it does not answer" : nil
+        health.dependencies = [ServiceHealth.Dependency("server", problem: problem)]
+        if query.omitsQueues != true { health.queues = queues }
+        return health
+    }
+
+    private static let queueNames = Topology(retrySchedule: RetrySchedule(fast: false)).queues.map(\.name)
+
+    private var queues: [ServiceHealth.Queue] {
+        Self.queueNames.filter { $0 != QueueName.deadLetterStore }.map { name in
+            let service =
+                name.hasSuffix(".quarantine") ? nil : HealthReporter(rawValue: HealthStep.service(consuming: name))
+            return ServiceHealth.Queue(name, messages: 0, consumers: service.flatMap { replicas[$0]?.count } ?? 0)
+        }
+    }
+}
