@@ -31,6 +31,20 @@ struct ReportTests {
         #expect(uncounted.sentence == "180,231 commands, 173 kills: 1 finding")
     }
 
+    @Test("claims nothing about an installation that the run cannot know")
+    func installation() {
+        var run = verdict { verdict in
+            verdict.setup.deployment = "amqp://host"
+            verdict.counts.kills = 0
+            verdict.timeline.healed = 600
+        }
+        #expect(run.sentence == "180,231 commands: nothing lost, nothing done twice")
+        let body = Report.page(run).markup.components(separatedBy: "<body>")[1]
+        for claim in ["kill", "repaired", "bystanders", "didn’t answer"] { #expect(!body.contains(claim)) }
+        run.counts.kills = 3
+        #expect(run.sentence.hasPrefix("180,231 commands, 3 replicas ended:"))
+    }
+
     @Test("summarises the run")
     func summary() {
         let run = verdict { verdict in
@@ -60,7 +74,7 @@ struct ReportTests {
             verdict.counts.outcomes[nasty] = 1
             verdict.findings = [.init(kind: nasty, subject: nasty, problem: nasty)]
             verdict.gaps = [.init(queue: nasty, key: nasty, gap: nasty, hits: 1)]
-            verdict.timeline.faults = [.init(fault: nasty, target: nasty, begins: 1, ends: 2)]
+            verdict.observed = [.init(kind: "stopped", subject: nasty, begins: 1, ends: 2, text: nasty)]
         }
         let page = Report.page(run).markup
         #expect(!page.contains("<script"))
@@ -100,13 +114,13 @@ struct ReportTests {
 
     @Test("draws the timeline within its bounds")
     func drawing() throws {
-        let empty = Report.timeline(Timeline()).markup
+        let empty = Report.timeline(verdict()).markup
         #expect(!empty.contains("nan") && !empty.contains("inf"))
         var timeline = Timeline()
         timeline.seconds = [.init(confirmed: 7, outcomes: 0, backlog: 3), .init(), .init(confirmed: 1, backlog: 9_999)]
         timeline.faults = [.init(fault: "kill", target: "stats", begins: -1, ends: 99)]
         timeline.quiet = 2.5
-        let drawing = Report.timeline(timeline).markup
+        let drawing = Report.timeline(verdict { $0.timeline = timeline }).markup
         #expect(drawing.contains("a backlog of up to 9,999 messages"))
         let numbers = drawing.matches(of: /(?:x="|width="|points="|[ML])(-?[0-9.]+)/).compactMap { Double($0.output.1) }
         #expect(numbers.count > 30)
@@ -141,7 +155,7 @@ struct ReportTests {
                 .init(replica: "stats/1", ending: 0.5, starting: 2),
                 .init(replica: "pricing/0", ending: 12, starting: nil),
             ]
-            verdict.latency = Verdict.Latency(of: (1...200).map { (Double($0) / 10, Double($0) / 100) })
+            verdict.latency = Verdict.Latency(ofTimes: (1...200).map { (Double($0) / 10, Double($0) / 100) })
             (verdict.timeline.healed, verdict.timeline.quiet) = (65, 66)
         }
         #expect(

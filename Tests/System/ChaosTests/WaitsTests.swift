@@ -14,7 +14,9 @@ struct WaitsTests {
             .init(fault: "kill", target: "b", begins: 20.1, ends: 20.1),
             .init(fault: "cut-off", target: "c", begins: 20.8, ends: 30),
         ]
-        verdict.recordWaits([(1, 0.02), (10.2, 12), (15, 10), (20.5, 1.5), (25, 1), (40, 2)])
+        verdict.timeline.seconds = Array(repeating: .init(), count: 41)
+        let waits: [(Double, Double)] = [(1, 0.02), (10.2, 12), (15, 10), (20.5, 1.5), (25, 1), (40, 2)]
+        verdict.recordWaits(waits.map { Latencies.Sample(begun: $0, seconds: $1) })
         return verdict
     }
 
@@ -22,6 +24,12 @@ struct WaitsTests {
     func counts() {
         #expect(verdict.waits == Waits(bookings: 6, over1s: 4, over10s: 1, longest: 12))
         #expect(verdict.timeline.faults.map { $0.waits?.longest } == [12, 1.5, 1.5])
+    }
+
+    @Test("grow in the timeline for as long as a booking waits")
+    func timeline() {
+        let waits = verdict.timeline.seconds.map { $0.longestWait?.rounded() }
+        #expect([9, 10, 16, 22, 23, 27].map { waits[$0] } == [nil, 1, 7, 12, 9, nil])
     }
 
     @Test("count once for a kind of fault, although two faults share a second")
@@ -37,6 +45,6 @@ struct WaitsTests {
         #expect(cells == ["4", "3", "1", "12 s", "1", "1", "0", "1.5 s"])
         let json = try JSONSerialization.jsonObject(with: JSONEncoder().encode(verdict)) as? [String: Any]
         let waits = try #require(json?["waits"] as? [String: Any])
-        #expect(waits.keys.sorted() == ["bookings", "longest", "over10s", "over1s"])
+        #expect(waits.keys.sorted() == ["bookings", "longest", "over10s", "over1s", "unfinished"])
     }
 }

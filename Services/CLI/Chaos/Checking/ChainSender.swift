@@ -15,6 +15,7 @@ import Foundation
 package final class ChainSender: Sendable {
     private let addresses: [AMQPAddress]
     private let translator: Translator
+    private let onSend: @Sendable (Command) -> Void
     private let chains = Locked<[SentChain]>([])
     private let isStopped = Locked(false)
 
@@ -42,7 +43,11 @@ package final class ChainSender: Sendable {
     }
 
     /// Starts connecting in the background.
-    package init(_ addresses: [AMQPAddress], _ translator: Translator) {
+    /// - Parameter onSend: is called with each command when it is handed to this sender.
+    package init(
+        _ addresses: [AMQPAddress], _ translator: Translator, onSend: @escaping @Sendable (Command) -> Void = { _ in }
+    ) {
+        self.onSend = onSend
         self.addresses = addresses
         self.translator = translator
         // Reading from the connection blocks, so it needs a thread instead of a task.
@@ -53,6 +58,7 @@ package final class ChainSender: Sendable {
     /// - Returns: the index of the chain in ``sent``.
     @discardableResult
     package func send(_ chain: Chain) -> Int {
+        for link in chain.links { onSend(link.command) }
         var sent = SentChain(chain)
         sent.confirmed = 0
         return chains.withLock { chains in

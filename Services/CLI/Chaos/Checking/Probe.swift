@@ -28,7 +28,7 @@ package final class Probe: Sendable {
     private let name: String
     private let url: String
     private let sources: [Source]
-    private let onOutcome: @Sendable (String) -> Void
+    private let onOutcome: @Sendable (String, Bool) -> Void
     private let seenEvents: Locked<SeenEvents>
     private let isStopped = Locked(false)
     private let state = Locked<Result<Void, any Error>?>(nil)
@@ -36,10 +36,11 @@ package final class Probe: Sendable {
     /// Binds the queues and starts to listen. The services must have declared the exchanges.
     /// - Parameters:
     ///   - name: the prefix of the probe's queue names.
-    ///   - onOutcome: is called with the request id of each new outcome or cancellation.
+    ///   - onOutcome: is called with the request id of each new outcome or cancellation, and with whether the booking
+    ///     has been confirmed.
     package init(
         _ url: String, name: String = "probe", to sources: [Source], _ seenEvents: SeenEvents,
-        onOutcome: @escaping @Sendable (String) -> Void = { _ in }
+        onOutcome: @escaping @Sendable (String, Bool) -> Void = { _, _ in }
     ) async throws {
         self.name = name
         self.url = url
@@ -92,7 +93,8 @@ package final class Probe: Sendable {
                 let requestID = seenEvents.withLock { seen in
                     seen.add(delivery.message, isRedelivered: delivery.isRedelivered)
                 }
-                if let requestID { onOutcome(requestID) }
+                guard let requestID else { continue }
+                onOutcome(requestID, seenEvents.withLock { $0.outcomes[requestID]?.decided?.status == .confirmed })
             }
         }
     }

@@ -60,9 +60,7 @@ struct DeploymentRun {
             verdict.skip("results", because: "a query failed: \(error)")
         }
         verdict.recordCoverage(of: session, health)
-        verdict.timeline = session.timeline.timeline
-        verdict.latency = session.latencies.summary
-        verdict.recordWaits(session.latencies.samples)
+        verdict.recordMeasurements(of: session)
         return verdict
     }
 
@@ -71,22 +69,10 @@ struct DeploymentRun {
         return try await session.check(history, after: session.inferredOracle(history.rules), log) {
             var observed = try await session.observe()
             observed.destinations = observed.destinations.filter { known.contains($0.key) }
-            observed.bookings = try await session.observer.bookings(requests(session))
+            observed.bookings = try await session.observer.bookings(session.requests())
             observed.add(comments: try await session.observer.comments(on: session.generator.destinationOfChains))
             return observed
         }
-    }
-
-    private func requests(_ session: Session, onlyAcknowledged: Bool = false) -> Set<String> {
-        let chains = session.load.chains.sent.filter { $0.confirmed > 0 || !onlyAcknowledged }
-        return Set(
-            session.entries.filter { $0.isAcknowledged || !onlyAcknowledged }.flatMap { entry -> [String] in
-                switch entry.planned.command {
-                case .request, .group: entry.planned.command.requestIDs
-                default: []
-                }
-            }
-        ).union(chains.requestIDs).union(session.trips.flatMap(\.requestIDs))
     }
 
     /// Waits until every request has an outcome, the statistics have stopped changing, and no more replies arrive.
@@ -95,7 +81,7 @@ struct DeploymentRun {
     /// - Returns: false if the system did not become idle in time.
     private func waitUntilQuiet(_ session: Session) async throws -> Bool {
         let end = ContinuousClock.now + timeout * 2.5
-        let ids = requests(session, onlyAcknowledged: true)
+        let ids = session.requests(onlyAcknowledged: true)
         let filters = session.generator.destinations.map { Observations.Filter($0) }
         var last: [Observations.Filter: ReportStatistics] = [:]
         var lastReplyCount = 0
@@ -117,7 +103,7 @@ struct DeploymentRun {
     private func cancelEverything(_ session: Session) async -> Int {
         session.stopLoad()
         log.line("Cancelling the bookings")
-        let remaining = await session.observer.cancel(requests(session), by: session.client)
-        return remaining.intersection(requests(session, onlyAcknowledged: true)).count
+        let remaining = await session.observer.cancel(session.requests(), by: session.client)
+        return remaining.intersection(session.requests(onlyAcknowledged: true)).count
     }
 }

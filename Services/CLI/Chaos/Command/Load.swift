@@ -90,9 +90,8 @@ final class Load: Sendable {
                 generated = max(generated, due)
                 state.withLock { $0.waiting += commands.filter { $0.after != nil } }
                 commands.removeAll { $0.after != nil }
-                for planned in commands where [.request, .invalid].contains(planned.kind) {
-                    if case .request(let request) = planned.command { latencies.begin(request.id) }
-                }
+                // A wait begins when the command is due, even if this process is too busy to send it at once.
+                for planned in commands { latencies.begin(planned.command) }
                 for planned in commands + takeReadyCommands() { group.addTask { await self.perform(planned) } }
                 try? await Task.sleep(for: .milliseconds(20))
             }
@@ -171,6 +170,7 @@ final class Load: Sendable {
     /// Publishes a command until it is confirmed or has a reply, each time with the same id.
     func send(_ planned: PlannedCommand) async -> History.Entry {
         let start = ContinuousClock.now
+        latencies.begin(planned.command)
         let client = clients[planned.command.requestIDs.first.map(Publishers.index) ?? 0]
         while true {
             let remaining = start + Self.replyTimeout(with: planned) - .now

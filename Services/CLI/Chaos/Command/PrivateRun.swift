@@ -117,9 +117,7 @@ struct PrivateRun {
         verdict.findings.insert(contentsOf: checkOperations(done, session) + misreported, at: 0)
         verdict.recordCoverage(of: session, finalHealth)
         verdict.holdings = await holdings.value
-        verdict.timeline = session.timeline.timeline
-        verdict.latency = session.latencies.summary
-        verdict.recordWaits(session.latencies.samples)
+        verdict.recordMeasurements(of: session)
         return verdict
     }
 

@@ -14,7 +14,8 @@ final class Session: Sendable {
     let setup: Verdict.Setup
     let generator: Generator
     let timeline = TimelineRecorder()
-    let latencies = Latencies()
+    let latencies: Latencies
+    let healthWatch: HealthWatch
     let translator: Translator
     let probe: Probe
     /// Nil if the login may not read `booking_outcomes`.
@@ -49,6 +50,8 @@ final class Session: Sendable {
             seed: setup.seed, count: setup.seconds * setup.rate, prefix: prefix,
             hasDeadLetters: setup.deployment == nil && setup.rollout == nil, scope: scope)
         let addresses = try BrokerAddresses.find(option: amqpURL, named: "--amqp-url")
+        latencies = Latencies(timeline)
+        healthWatch = HealthWatch(addresses, timeline)
         clients = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
@@ -59,17 +62,19 @@ final class Session: Sendable {
         shopListeners = try await ShopListeners(amqpURL, name: queuePrefix, ownEvents)
         probe = try await Probe(
             amqpURL, name: queuePrefix, to: [.notifications, .customers, .candies, .loyalty], ownEvents,
-            onOutcome: { [latencies, timeline] requestID in
-                latencies.end(requestID)
+            onOutcome: { [latencies, timeline] requestID, isConfirmed in
+                latencies.end(requestID, isConfirmed: isConfirmed)
                 timeline.record { $0.outcomes += 1 }
             })
-        load = Load(clients, ChainSender(addresses, translator), probe, translator, timeline, latencies)
+        let chains = ChainSender(addresses, translator, onSend: latencies.begin)
+        load = Load(clients, chains, probe, translator, timeline, latencies)
         checkoutLoad =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
         if coverage.withoutTrips == nil {
             let sender = TripSender(
-                addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout)
+                addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout,
+                onSend: latencies.begin)
             tripLoad = TripLoad(sender: sender, generator: generator, setup: setup)
         } else {
             tripLoad = nil
@@ -84,6 +89,14 @@ final class Session: Sendable {
 
     /// The commands that were sent after the setup, except chains, trips, holds and releases.
     var entries: [History.Entry] { load.entries + (checkoutLoad?.entries ?? []) }
+
+    /// The ids of the bookings that the run has requested.
+    /// - Parameter onlyAcknowledged: whether to omit the requests that may not have arrived.
+    func requests(onlyAcknowledged: Bool = false) -> Set<String> {
+        let chains = load.chains.sent.filter { $0.confirmed > 0 || !onlyAcknowledged }
+        let commands = entries.filter { $0.isAcknowledged || !onlyAcknowledged }.map(\.planned.command)
+        return Set(commands.flatMap(\.requestedBookings)).union(chains.requestIDs).union(trips.flatMap(\.requestIDs))
+    }
 
     /// The trips, each with the rounds that have begun.
     var trips: [Trip] { tripLoad?.sender.sent ?? [] }
@@ -233,34 +246,5 @@ final class Session: Sendable {
         shopListeners?.stop()
         for client in clients { await client.close() }
         await queries.close()
-    }
-
-    /// Records the backlog every second and prints the progress every five seconds, until the task is cancelled.
-    /// - Parameter backlog: returns the number of waiting messages by queue, or nil while the broker does not respond.
-    func watch(_ log: ProgressLog, backlog: (@Sendable () async -> [String: Int]?)? = nil) async {
-        var reported = 0
-        var tick = 0
-        while !Task.isCancelled {
-            let waiting = await backlog?()
-            timeline.record { $0.backlog = waiting?.values.reduce(0, +) }
-            tick += 1
-            if tick % 5 == 0 {
-                let faults = timeline.timeline.faults
-                let recent = faults.dropFirst(reported).map { "\($0.fault) \($0.target)" }.joined(separator: ", ")
-                reported = faults.count
-                log.line(progress(waiting, showsBacklog: backlog != nil) + (recent.isEmpty ? "" : "; " + recent))
-            }
-            try? await Task.sleep(for: .seconds(1))
-        }
-    }
-
-    private func progress(_ waiting: [String: Int]?, showsBacklog: Bool) -> String {
-        let longest = (waiting ?? [:]).max { $0.value < $1.value }
-        let outcomes = timeline.timeline.seconds.reduce(0) { $0 + $1.outcomes }
-        return [
-            "\(NumberFormat.count(load.sent)) sent", "\(NumberFormat.count(load.confirmed)) confirmed",
-            "\(NumberFormat.count(outcomes)) outcomes",
-            showsBacklog ? "backlog \(waiting.map { NumberFormat.count($0.values.reduce(0, +)) } ?? "unknown")" : nil,
-        ].compactMap(\.self).joined(separator: ", ") + (longest.map { " (\($0.key))" } ?? "")
     }
 }

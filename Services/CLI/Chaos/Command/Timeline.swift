@@ -7,8 +7,10 @@ struct Timeline: Codable, Sendable {
         var confirmed = 0
         /// Outcomes and cancellations seen for the first time.
         var outcomes = 0
-        /// The number of messages in all work queues; nil if the broker did not respond.
+        /// The number of messages in all work queues; nil if it is unknown.
         var backlog: Int?
+        /// The longest wait, in seconds, among the bookings that were waiting in this second; nil if there were none.
+        var longestWait: Double?
     }
     /// A fault from its injection to its end. A kill has no length.
     struct Span: Codable, Sendable {
@@ -28,7 +30,7 @@ struct Timeline: Codable, Sendable {
     var seconds: [Second] = []
     /// The faults, sorted by their start.
     var faults: [Span] = []
-    /// When all faults were repaired.
+    /// When all injected faults were repaired; against an installation, when all commands were sent.
     var healed: Double?
     /// When all work was done.
     var quiet: Double?
@@ -36,7 +38,7 @@ struct Timeline: Codable, Sendable {
 
 /// Records a timeline from several tasks.
 final class TimelineRecorder: Sendable {
-    private let start = ContinuousClock.now
+    let start = ContinuousClock.now
     private let recorded = Locked(Timeline())
 
     var timeline: Timeline { recorded.withLock { $0 } }

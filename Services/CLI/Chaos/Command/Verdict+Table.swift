@@ -3,50 +3,37 @@ import CarameloHarness
 import CarameloLanguages
 
 extension Verdict {
-    /// Prints the counts and the first findings.
+    /// Prints the observed changes and the first findings, and ends with the verdict. The report has all counts.
     func printTable() {
         let output = Output.standard
-        let sent = counts.commands.values.reduce(0, +)
-        var rows = [("commands", sent)] + counts.rows.map { ($0.name, $0.number) }
-        if !gaps.isEmpty { rows += [("gaps hit", gaps.count { $0.hits > 0 }), ("  of", gaps.count)] }
-        output.line()
-        for (name, number) in rows {
-            output.line("  " + name.padded(to: 18) + NumberFormat.count(number).padded(to: 12, onLeft: true))
-        }
         Report.handovers(handovers).write(to: output)
         tableOfWaits.write(to: output)
         ResourceUsage.table(holdings).write(to: output)
-        let all = Self.sorted(counts.commands) + [("", 0)] + Self.sorted(counts.outcomes)
         output.line()
-        for (name, number) in all {
-            output.line(
-                name.isEmpty ? "" : "  " + name.padded(to: 26) + NumberFormat.count(number).padded(to: 10, onLeft: true)
-            )
+        if setup.deployment != nil, let observed {
+            output.line(observed.isEmpty ? "No fault was observed." : "Observed:")
+            printFirst(observed.map { "\(TimeFormat.clock($0.begins)) \($0.text)" })
         }
-        output.line()
-        for finding in findings.prefix(20) {
-            output.line(
-                "  \(finding.kind): \(finding.subject.printable.cut(to: 60)): \(finding.problem.printable.cut(to: 300))"
-            )
-        }
-        if findings.count > 20 {
-            output.line("  and \(NumberFormat.count(findings.count - 20)) more, all in report.json")
-        }
+        printFirst(
+            findings.map { "\($0.kind): \($0.subject.printable.cut(to: 60)): \($0.problem.printable.cut(to: 300))" })
         output.line(summary)
         for part in unchecked { output.line(part.sentence) }
-        if waits.bookings > 0 { output.line(waits.sentence) }
         if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
         if let trips = counts.trips { output.line(trips.sentence) }
         output.line(
             "\(NumberFormat.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
+        if waits.bookings > 0 { output.line(waits.sentence) }
         output.line(
-            "\(NumberFormat.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
-                + (latency.map { ", longest silence \(TimeFormat.brief($0.longestSilence))" } ?? ""))
+            "\(commandsAndKills), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
+                + (waits.bookings > 0 ? ", longest wait \(TimeFormat.brief(waits.longest))" : ""))
         output.line(
             output.styled(isValid ? "Valid: nothing lost, nothing done twice" : "INVALID", isValid ? .green : .red))
     }
 
-    private static func sorted(_ numbers: [String: Int]) -> [(String, Int)] {
-        numbers.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { ($0.key, $0.value) }
+    private func printFirst(_ lines: [String]) {
+        let limit = 20
+        for line in lines.prefix(limit) { Output.standard.line("  " + line) }
+        guard lines.count > limit else { return }
+        Output.standard.line("  and \(NumberFormat.count(lines.count - limit)) more, all in report.json")
     }
 }

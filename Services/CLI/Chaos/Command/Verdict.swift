@@ -1,3 +1,5 @@
+import CarameloHealth
+
 /// The result of a run, from which the report is made. Its property names are the keys of `report.json`.
 struct Verdict: Codable, Sendable {
     /// The options of the run. The same options reproduce the same commands and the same fault schedule.
@@ -72,7 +74,8 @@ struct Verdict: Codable, Sendable {
         var lettersDiscarded = 0
         /// Valid messages that became dead letters.
         var bystanders = 0
-        /// Processes killed with SIGKILL, including servers.
+        /// Processes killed with SIGKILL, including servers. Against an installation, where the cause is unknown: the
+        /// replicas that replied to health queries at some time, and no longer did so at the end.
         var kills = 0
         /// Nil in a run without checkouts.
         var checkouts: CheckoutCounts?
@@ -116,7 +119,7 @@ struct Verdict: Codable, Sendable {
         var longest: Double
         /// The highest 99th percentile in any ten-second window.
         var worstP99: Double
-        /// The longest period in which at least one request was waiting and no outcome arrived.
+        /// The longest period in which at least one request was waiting and no booking was confirmed.
         var longestSilence = 0.0
     }
 
@@ -134,6 +137,15 @@ struct Verdict: Codable, Sendable {
     /// The waits during each kind of fault, by the fault's name.
     var waitsByFault: [String: Waits] = [:]
     var timeline = Timeline()
+    /// The changes that the health samples showed; nil if the health could not be sampled.
+    var observed: [Observation]?
+    /// The health samples, from which the report draws the system. They are not part of `report.json`.
+    var health: HealthHistory?
+
+    private enum CodingKeys: String, CodingKey {
+        case setup, counts, findings, unchecked, gaps, handovers, holdings, latency, waits, waitsByFault, timeline
+        case observed
+    }
 
     var isValid: Bool { findings.isEmpty }
 

@@ -61,6 +61,15 @@ package enum Command: Sendable, Hashable {
         case .set, .schedule, .end, .unreadable: []
         }
     }
+
+    /// The ids of the new bookings that the command requests.
+    package var requestedBookings: [String] {
+        switch self {
+        case .request, .group: requestIDs
+        case .trip(let command): command.requestedBookings
+        case .record, .cancelGroup, .change, .cancel, .comment, .set, .schedule, .end, .unreadable: []
+        }
+    }
 }
 
 /// A `booking.request`, valid or not, with a usable request id.

@@ -8,6 +8,7 @@ struct ChaosVerdictTests {
         struct Setup: Decodable { let requiresFlight: Bool }
         struct Checkouts: Decodable { let guaranteed: Int }
         struct Trips: Decodable { let exchanged: Int }
+        struct Observation: Decodable { let kind, subject: String }
         struct Counts: Decodable {
             let trips: Trips?
             let ledgerRows: Int?
@@ -19,6 +20,7 @@ struct ChaosVerdictTests {
         let counts: Counts
         let findings: [[String: String]]
         let unchecked: [[String: String]]
+        let observed: [Observation]?
 
         var uncheckedSubjects: Set<String?> { Set(unchecked.map { $0["subject"] }) }
         var unhealthy: Set<String?> { Set(findings.filter { $0["kind"] == "unhealthy" }.map { $0["subject"] }) }
@@ -67,6 +69,7 @@ struct ChaosVerdictTests {
         try await TestSystem.with(hasBrokerUsers: true, environment: ["HOLD_MAX_SEATS": "0"]) { system in
             let verdict = try await verdict(on: system, isValid: true, isRestricted: true)
             #expect(!verdict.setup.requiresFlight)
+            #expect(verdict.observed == nil)
             #expect(
                 verdict.uncheckedSubjects.isSuperset(of: [
                     "booking_outcomes", "consumers", "holds", "trips", "the ledger",
@@ -80,6 +83,8 @@ struct ChaosVerdictTests {
             for service in ["notifier", "dead-letter"] { system.replicas(of: service)[0].signal(signal) }
             let verdict = try await verdict(on: system, isValid: false)
             #expect(verdict.unhealthy.isSuperset(of: ["notifier", "dead-letter"]))
+            let observed = try #require(verdict.observed).map { "\($0.subject) \($0.kind)" }
+            #expect(observed.contains(signal == SIGKILL ? "notifier stopped" : "notifier no-reply"))
         }
     }
 

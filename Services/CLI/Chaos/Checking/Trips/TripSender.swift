@@ -18,10 +18,13 @@ package final class TripSender: Sendable {
     /// - Parameters:
     ///   - isDisturbed: whether the run may have faults, after which the broker redelivers commands.
     ///   - timeout: how long to keep waiting while no trip completes a round.
+    ///   - onSend: is called with each command when it is sent.
     package init(
-        _ addresses: [AMQPAddress], _ translator: Translator, _ observer: Observer, isDisturbed: Bool, timeout: Duration
+        _ addresses: [AMQPAddress], _ translator: Translator, _ observer: Observer, isDisturbed: Bool,
+        timeout: Duration,
+        onSend: @escaping @Sendable (Command) -> Void = { _ in }
     ) {
-        chains = ChainSender(addresses, translator)
+        chains = ChainSender(addresses, translator, onSend: onSend)
         self.observer = observer
         self.isDisturbed = isDisturbed
         timer = StallTimer(timeout)

@@ -26,12 +26,12 @@ struct Plot {
         return Array(stride(from: 0, through: length, by: step))
     }
 
-    /// Chooses a scale from zero to a round number, with up to five steps.
+    /// Chooses a scale from zero to a round number, with up to four steps.
     static func scale(_ maximum: Int) -> (top: Int, step: Int) {
         let maximum = max(maximum, 4)
         var unit = 1
         while true {
-            for step in [unit, 2 * unit, 5 * unit] where step * 5 >= maximum {
+            for step in [unit, 2 * unit, 5 * unit] where step * 4 >= maximum {
                 return ((maximum + step - 1) / step * step, step)
             }
             unit *= 10

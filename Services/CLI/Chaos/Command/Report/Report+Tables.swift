@@ -4,14 +4,15 @@ import CarameloLanguages
 
 extension Report {
     /// Shows the counts and explains them.
-    static func counts(_ counts: Verdict.Counts) -> HTML {
+    static func counts(_ verdict: Verdict) -> HTML {
+        let counts = verdict.counts
         let sent = counts.commands.values.reduce(0, +)
         let head = tag("tr") {
             tag("th", ["scope": "col"]) { "What" }
             tag("th", ["scope": "col", "class": "number"]) { "Number" }
             tag("th", ["scope": "col"]) { "Meaning" }
         }
-        let rows = counts.rows.map { row -> HTML in
+        let rows = counts.rows(isPrivate: verdict.setup.deployment == nil).map { row -> HTML in
             let highlight = row.mustBeZero ? (row.number == 0 ? " good" : " bad") : ""
             return tag("tr") {
                 tag("th", ["scope": "row"]) { row.name }
@@ -104,8 +105,9 @@ extension Report {
 extension Verdict.Counts {
     typealias Row = (name: String, number: Int, meaning: String, mustBeZero: Bool)
 
-    /// The counts with their explanations, for the page and the terminal.
-    var rows: [Row] { rowsOfEveryRun + optionalRows }
+    /// The counts with their explanations.
+    /// - Parameter isPrivate: whether the run had its own servers. Other runs know neither kills nor dead letters.
+    func rows(isPrivate: Bool) -> [Row] { rowsOfEveryRun + (isPrivate ? rowsOfPrivateRun : []) + optionalRows }
 
     /// The counts of the checks that a run can omit.
     var optionalRows: [Row] {
@@ -116,7 +118,11 @@ extension Verdict.Counts {
 
     private var rowsOfEveryRun: [Row] {
         [
-            ("confirmed", confirmed, "The broker confirmed the command, so it must take effect exactly once.", false),
+            (
+                "confirmed by the broker", confirmed,
+                "The broker has the command, which must take effect exactly once.",
+                false
+            ),
             ("unknown", unknown, "The broker never confirmed the command. It may take effect, but only once.", false),
             ("recovered", recovered, "Unknown commands that took effect.", false),
             ("lost", lost, "Confirmed commands without effect.", true),
@@ -128,6 +134,15 @@ extension Verdict.Counts {
                 "Chains whose channel was lost, so that duplicates may have arrived late.", false
             ),
             ("out of order", misordered, "Chains and cancellations that took effect in another order.", true),
+            (
+                "announced again", announcedAgain,
+                "Events published again after a fault with the same bytes, which is allowed.", false
+            ),
+        ]
+    }
+
+    private var rowsOfPrivateRun: [Row] {
+        [
             (
                 "dead letters", deadLetters,
                 "Messages that could not be processed; \(NumberFormat.count(deadLettersExpected)) are expected.", false
@@ -141,10 +156,6 @@ extension Verdict.Counts {
                 "Dead letters that were discarded and opened again, as their history says.", false
             ),
             ("bystanders", bystanders, "Valid messages that became dead letters.", true),
-            (
-                "announced again", announcedAgain,
-                "Events published again after a fault with the same bytes, which is allowed.", false
-            ),
             ("kills", kills, "Processes ended with SIGKILL in the middle of their work, including servers.", false),
         ]
     }

@@ -3,47 +3,61 @@ import CarameloHTML
 import CarameloLanguages
 
 extension Report {
-    /// Draws the rates, the backlog and the faults over time.
-    static func timeline(_ timeline: Timeline) -> HTML {
+    /// Draws the waits, the rates, the backlog and the faults over time. Against an installation, these are the faults
+    /// that the run has observed.
+    static func timeline(_ verdict: Verdict) -> HTML {
+        let isPrivate = verdict.setup.deployment == nil
+        let timeline = verdict.timeline
         let plot = Plot(timeline)
         let seconds = timeline.seconds
+        let waited = seconds.map { Int(($0.longestWait ?? 0).rounded()) }
+        let waits = Panel(plot, "longest wait of a booking, seconds", top: 54, height: 80, maximum: waited.max() ?? 0)
         let rates = Panel(
-            plot, "commands and outcomes per second", top: 54, height: 150,
+            plot, "commands and outcomes per second", top: waits.bottom + 38, height: 90,
             maximum: seconds.map { max($0.confirmed, $0.outcomes) }.max() ?? 0)
         let backlog = Panel(
-            plot, "backlog, messages", top: rates.bottom + 38, height: 90,
+            plot, "backlog, messages", top: rates.bottom + 38, height: 70,
             maximum: seconds.compactMap(\.backlog).max() ?? 0)
-        let lanes = Lanes(plot, timeline.faults, top: backlog.bottom + 20)
+        let observed = (verdict.observed ?? []).filter { $0.kind != "replicas-added" }.map {
+            Timeline.Span(fault: $0.subject, target: $0.text, begins: $0.begins, ends: $0.ends ?? plot.length)
+        }
+        let lanes = Lanes(plot, isPrivate ? timeline.faults : observed, top: backlog.bottom + 20)
         let viewBox = "0 0 \(SVG.number(Plot.width)) \(SVG.number(lanes.bottom + 28))"
         let drawing = tag("svg", ["viewBox": viewBox, "role": "img", "aria-labelledby": "plot-title plot-text"]) {
             tag("title", ["id": "plot-title"]) {
-                "Load, backlog and faults over \(TimeFormat.clock(plot.length)) minutes"
+                "Waits, load, backlog and faults over \(TimeFormat.clock(plot.length)) minutes"
             }
             tag("desc", ["id": "plot-text"]) { description(timeline) }
             lanes.background
             backlog.columns(bridged(seconds.map(\.backlog)), "backlog")
             for second in plot.ticks {
-                SVG.verticalLine(class: "grid", x: plot.x(second), from: rates.top, to: lanes.bottom + 5)
+                SVG.verticalLine(class: "grid", x: plot.x(second), from: waits.top, to: lanes.bottom + 5)
                 SVG.text(TimeFormat.clock(second), class: "middle", x: plot.x(second), y: lanes.bottom + 20)
             }
+            waits.columns(waited, "services")
+            waits.frame
             rates.frame
             backlog.frame
             rates.line(seconds.map(\.confirmed), "confirmed")
             rates.line(seconds.map(\.outcomes), "outcomes")
             lanes.bars
-            if let healed = timeline.healed { mark("repaired", x: plot.x(healed), y: 18, to: lanes.bottom) }
-            if let quiet = timeline.quiet { mark("done", x: plot.x(quiet), y: 36, to: lanes.bottom) }
+            if let healed = timeline.healed {
+                mark(isPrivate ? "repaired" : "all sent", x: plot.x(healed), y: 18, to: lanes.bottom)
+            }
+            if let quiet = timeline.quiet {
+                mark(isPrivate ? "done" : "all outcomes", x: plot.x(quiet), y: 36, to: lanes.bottom)
+            }
         }
         return tag("section") {
             tag("h2") { "Timeline" }
             tag("ul", ["class": "legend"]) {
-                tag("li", ["style": "--colour: var(--confirmed)"]) { "commands confirmed per second" }
-                tag("li", ["style": "--colour: var(--outcomes)"]) { "outcomes seen per second" }
+                tag("li", ["style": "--colour: var(--confirmed)"]) { "commands confirmed by the broker" }
+                tag("li", ["style": "--colour: var(--outcomes)"]) { "outcomes seen" }
                 tag("li", ["style": "--colour: var(--backlog)"]) { "backlog: messages in all work queues" }
-                tag("li", ["style": "--colour: var(--line)"]) { "the broker didn’t answer" }
+                tag("li", ["style": "--colour: var(--line)"]) { "backlog unknown" }
             }
             tag("div", ["class": "wide", "role": "region", "aria-label": "Timeline", "tabindex": "0"]) { drawing }
-            lanes.legend
+            if isPrivate { lanes.legend }
         }
     }
 

@@ -2,9 +2,13 @@ import CarameloLanguages
 
 extension Verdict {
     /// The result in one line, such as `180,231 commands, 173 kills: nothing lost, nothing done twice`.
-    var sentence: String {
+    var sentence: String { "\(commandsAndKills): \(result)" }
+
+    /// The size of the run. Against an installation, the run cannot know whether or why other replicas have ended.
+    var commandsAndKills: String {
         let commands = NumberFormat.count(counts.commands.values.reduce(0, +), "command")
-        return "\(commands), \(NumberFormat.count(counts.kills, "kill")): \(result)"
+        if setup.deployment == nil { return "\(commands), \(NumberFormat.count(counts.kills, "kill"))" }
+        return counts.kills == 0 ? commands : "\(commands), \(NumberFormat.count(counts.kills, "replica")) ended"
     }
 
     private var result: String {
@@ -31,7 +35,8 @@ extension Verdict {
         if let healed = timeline.healed {
             text +=
                 "; \(setup.deployment == nil ? "all faults repaired" : "all commands sent") at \(TimeFormat.clock(healed))"
-            text += timeline.quiet.map { ", all work done \(TimeFormat.seconds($0 - healed)) later." } ?? ""
+            let goal = setup.deployment == nil ? "all work done" : "all outcomes seen"
+            text += timeline.quiet.map { ", \(goal) \(TimeFormat.seconds($0 - healed)) later." } ?? ""
             if timeline.quiet == nil { text += ", but the work never ended." }
         } else {
             text += "; the faults were never repaired."
@@ -41,7 +46,7 @@ extension Verdict {
                 " \(NumberFormat.count(handovers.count, "replica")) ended by \(rollout.signal.uppercased()) and replaced"
             text += rollout.from == nil ? "." : ", switching between two versions."
         }
-        if let latency {
+        if let latency, waits.unfinished == 0 {
             text +=
                 " Half of the outcomes arrived within \(TimeFormat.brief(latency.p50)), 99 % within \(TimeFormat.brief(latency.p99))"
             text += " (\(TimeFormat.brief(latency.worstP99)) in the worst ten seconds),"

@@ -22,6 +22,9 @@ package enum TripCommand: Sendable, Hashable {
         }
     }
 
+    /// The new bookings that the command requests.
+    var requestedBookings: [String] { if case .exchange(let requests) = self { requests.map(\.id) } else { [] } }
+
     private var members: [String] {
         func member(_ name: String, _ text: String) -> String { "\"\(name)\": \(Value.quoted(text))" }
         func list(_ name: String, _ items: [String]) -> String { "\"\(name)\": [\(items.joined(separator: ", "))]" }
