@@ -1,8 +1,9 @@
 # The whole system in containers:
 #   docker compose up --wait                                 # in a checkout, this first builds the image
-#   docker compose exec pricing bookings --help              # docs/integrating/first-booking.md books a seat
+#   docker compose run --rm bookings --help                  # docs/integrating/first-booking.md books a seat
 #   docker compose up --wait --scale pricing=3
-#   docker compose --profile assistant up --wait             # answers questions: docker compose exec assistant bookings ask "…"
+#   docker compose run --rm chaos                            # verifies the guarantees while you kill services
+#   docker compose --profile assistant up --wait             # answers questions: docker compose run --rm bookings ask "…"
 #   HTTP_ADMIN_TOKEN='16 characters or more' docker compose up --wait   # with the pages: http://127.0.0.1:8084 and :8086
 #   docker compose up --wait rabbitmq postgres redis         # the servers alone, for services started by hand
 #   docker compose --profile observability up --wait         # Grafana at http://127.0.0.1:3000, Prometheus at :9090
@@ -28,6 +29,14 @@ x-environment: &environment
   LOG_LEVEL: ${LOG_LEVEL:-info}
   FAST_RETRY: ${FAST_RETRY:-0}
   OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
+
+# A command that runs only on request, with `docker compose run --rm`.
+x-command: &command
+  <<: *service
+  profiles: [commands]
+  restart: "no"
+  healthcheck: {disable: true}
+  environment: *environment
 
 x-check-volume: &check-volume ./helm/caramelo/files/check-volume.sh:/check-volume.sh:ro
 
@@ -159,6 +168,18 @@ services:
       LLM_API_KEY: ${LLM_API_KEY:-}
     depends_on: {rabbitmq: {condition: service_healthy}}
 
+  # The command-line client. `docker compose run --rm bookings --help` lists its commands.
+  bookings:
+    <<: *command
+    entrypoint: [bookings]
+    command: [--help]
+  # The verifier, which sends a load and checks its results. Arguments of `docker compose run` replace `command`.
+  chaos:
+    <<: *command
+    entrypoint: [caramelo-chaos, --amqp-url, "amqp://guest:guest@rabbitmq:5672/", "--yes", --report, /tmp]
+    command: [--seconds, "60", --rate, "50"]
+    volumes: ["chaos-report:/tmp"]
+
   prometheus:
     profiles: [observability]
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.3}
@@ -231,4 +252,5 @@ volumes:
   rabbitmq:
   postgres:
   redis:
+  chaos-report:
   prometheus:

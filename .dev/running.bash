@@ -39,6 +39,7 @@ print_addresses() {
     done
     cat <<END
   statistics        $(page_of "$1" stats)
+  health            $(page_of "$1" stats)health
   dead letters      $(page_of "$1" dead-letter)  (token $(<"$1/admin-token"))
   logs              ${1#"$root/"}/logs
 
@@ -47,6 +48,7 @@ ${bold}What to try$plain
   bookings --help           book, query, cancel, watch
   bookings report           what has been sold; the statistics page shows more
   dead-letter summary       what could not be processed, and why
+  ./dev kill pricing        crash a service, and watch the health page
   ./dev status              what is running
   ./dev down                stops it
 END
@@ -91,6 +93,21 @@ status_command() {
         done
     done
     [[ -n ${state:-} ]] || say "Nothing runs here; ./dev up starts it."
+}
+
+kill_command() {
+    local name=${1:-} seconds=${2:-15} folder=$local/up pid
+    [[ " ${SERVICES[*]} " == *" $name "* && $name != *' '* && $seconds =~ ^[0-9]+$ && $# -le 2 ]] ||
+        wrong_usage "kill needs a service (${SERVICES[*]}), and takes a number of seconds"
+    pid=$(alive "$folder/services/$name") || die "$name is not running; start it with ./dev up"
+    lock_folder "$folder"
+    kill -KILL "$pid"
+    say "Killed $name; it starts again in $seconds s. Watch $(page_of "$folder" stats)health"
+    wait_gone 10 "$pid"
+    sleep "$seconds"
+    export_servers "$folder"
+    start_services "$folder" "$(<"$folder/configuration")"
+    say "$name is ready again"
 }
 
 # Examines the broker that --url names, or else the one that runs here.

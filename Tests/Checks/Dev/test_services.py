@@ -24,7 +24,7 @@ def test_queue_consumers():
 
 def test_compose_containers_and_profiles():
     containers = {name: facts for name, facts in yaml.safe_load(read("docker-compose.yml"))["services"].items()
-                  if "CARAMELO_IMAGE" in facts["image"]}
+                  if "CARAMELO_IMAGE" in facts["image"] and facts.get("profiles") != ["commands"]}
     assert set(containers) == set(ALL)
     assert {name for name in containers if "profiles" in containers[name]} == set(OPTIONAL)
 
