@@ -28,11 +28,15 @@ Commands and queries go to the exchange `bookings`, with the routing key below. 
 describes the rules that apply to all messages.
 
 The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher.
-In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's data."""
+In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's data.
+
+Messages between the services can change in any release, and are described only in
+[the AsyncAPI documents](../../Shared/AsyncAPI)."""
 MAX_EXAMPLE_LINES = 120
 # Fields of public messages that only the services use. The reference omits them.
 INTERNAL_FIELDS = {"with_trip", "trip_at", "trip"}
-SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the services"]
+SECTIONS = ["Commands", "Queries", "Events", "Dead letters"]
+PUBLIC_ROUTES = [route for route in ROUTES if not route["internal"]]
 # A table of fields refers to an earlier table if it would repeat at least this many rows, and this share of both tables.
 MIN_SHARED_ROWS, MIN_SHARED_PART = 10, 0.7
 
@@ -154,8 +158,6 @@ def example(name: str, schemas: list[Node]) -> str:
 
 
 def section_of(route: Node) -> str:
-    if route["internal"]:
-        return "Between the services"
     if route["key"].startswith("dead-letter."):
         return "Dead letters"
     return {"command": "Commands", "query": "Queries", "event": "Events"}[route["kind"]]
@@ -193,8 +195,6 @@ def page(route: Node, printed: Printed) -> list[str]:
     key = route["key"]
     schema = schema_of(key)
     parts = [f"# {key}", route["summary"]]
-    if route["internal"]:
-        parts.append("This message is internal, and may change with any release.")
     parts += [example(key, [schema]), table(["routing key", "senders", "queue"], key_rows(route))]
     if route["kind"] == "event":
         exchanges = f"`{route['exchange']}`" + (" or `booking_outcomes`" if route in OUTCOMES else "")
@@ -211,7 +211,7 @@ def index() -> list[str]:
     parts = ["# Messages", INTRODUCTION]
     for section in SECTIONS:
         rows = []
-        for route in ROUTES:
+        for route in PUBLIC_ROUTES:
             if section_of(route) != section:
                 continue
             link = f"({PAGES.name}/{route['key']}.md)"
@@ -228,7 +228,7 @@ def main() -> int:
     is_check = parser.parse_args().check
 
     printed: dict[str, Printed] = {section: [] for section in SECTIONS}
-    pages = {INDEX: index()} | {PAGES / f"{route['key']}.md": page(route, printed[section_of(route)]) for route in ROUTES}
+    pages = {INDEX: index()} | {PAGES / f"{route['key']}.md": page(route, printed[section_of(route)]) for route in PUBLIC_ROUTES}
     wanted = {path: "\n\n".join([NOTICE, *parts]) + "\n" for path, parts in pages.items()}
     present = {path: path.read_text(encoding="utf-8") for path in [INDEX, *PAGES.glob("*.md")] if path.exists()}
     stale = sorted(path for path in wanted.keys() | present.keys() if wanted.get(path) != present.get(path))
