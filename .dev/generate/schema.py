@@ -22,7 +22,7 @@ INTRODUCTION = """<!-- Generated from the migrations by ./dev generate. Edit the
 
 The PostgreSQL schema of [booking-intake](booking-intake.md) at version {version}. The comments in
 [the migrations](../../{folder}/Migrations) explain the columns. A `?` after a type means that
-the column can be null. The schema is internal, and [can change](compatibility.md) in any release.
+the column can be null. The schema is internal, and [can change](../reference/stability.md) in any release.
 """
 
 

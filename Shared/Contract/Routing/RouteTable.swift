@@ -4,7 +4,7 @@
 /// `./dev generate` also derives the AsyncAPI documents, the broker's permissions and the manual's message pages.
 ///
 /// A new command can use an existing queue, because a replica that does not know a command leaves it for a newer
-/// replica (docs/internals/compatibility.md#unknown-commands).
+/// replica (docs/internals/releasing.md).
 @dynamicMemberLookup
 package final class RouteTable: Sendable {
     package static let routes = RouteTable()

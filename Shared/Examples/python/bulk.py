@@ -3,7 +3,7 @@
 
     python3 bulk.py publish | listen | check
 
-It needs shop.py and listener.py in the same folder. docs/integrating/bulk.md describes the commands.
+It needs shop.py and listener.py in the same folder. docs/integrating/publishing.md describes the commands.
 Environment: AMQP_URL with the login of a publisher, and SHOP_DATABASE, the URL of your PostgreSQL database.
 Exit status: 0 done, 1 an error, or `check` has found a difference.
 """

@@ -1,7 +1,7 @@
 import CarameloAMQP
 
 /// Decides how one queue is consumed. Each mutating method is an event; ``ConsumeRole`` reports the events and performs
-/// the returned actions. The type has no I/O and reads no clock. See docs/internals/consumers.md for a diagram.
+/// the returned actions. The type has no I/O and reads no clock. See docs/internals/runtime.md for a diagram.
 ///
 /// A consumer without a lease begins with a slow start: it fetches single messages while the head of the queue is a
 /// suspect, which is a message that has been requeued often. RabbitMQ 4 drops a message after 20 requeues, and each

@@ -39,8 +39,8 @@ actor ConsumerWatch {
         }
     }
 
-    /// The broker prefers one replica, so under a light load the others are idle. If that replica is lost while it holds
-    /// no message, the only signs of the takeover are a lower consumer count and work for an idle replica.
+    /// The broker prefers one replica, so under a light load the others are idle. If that replica is lost while it
+    /// holds no message, the only signs of the takeover are a lower consumer count and work for an idle replica.
     private func detectTakeover(consumers: Int) {
         let handled = consumer.workload.handledCount
         let isIdle = handled == previous?.handled ?? 0

@@ -19,7 +19,7 @@ struct Bench: LongRun {
 
             By default it sends the kind sale: a new customer holds seats on two flights and books an adult and a \
             child on both, and notifier sends two mails to a local server. All other kinds run without mail \
-            (docs/internals/benchmark.md).
+            (docs/reference/performance.md).
 
             Counts and rates are in outcomes: one for each passenger who is booked, changed or cancelled on one \
             flight. For sale, --count and --rates are rounded up to whole sales of four outcomes. For browse, which \
@@ -90,7 +90,7 @@ struct Bench: LongRun {
     @Flag(
         help: """
             Measure instead the latency while a service or PostgreSQL is slow or down, at the first of --rates \
-            (docs/integrating/why-messages.md).
+            (docs/internals/decisions.md).
             """)
     var why = false
     @Flag(help: "Measure instead how booking-intake scales with replicas. Needs root or a delegated cgroup.")

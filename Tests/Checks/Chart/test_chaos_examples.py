@@ -4,7 +4,7 @@ import chart
 
 from .support import here_documents
 
-MESH, LITMUS = (document["spec"] for document in here_documents("docs/operating/chaos-tools.md"))
+MESH, LITMUS = (document["spec"] for document in here_documents("docs/operating/chaos.md"))
 
 
 def containers(labels):

@@ -38,7 +38,7 @@ has_restarted() {
 # In all pods. The broker is last, so that the others have work in hand.
 crash_containers() {
     local names name pod
-    names=$(sed -n '/^    containerNames:/,/]/p' docs/operating/chaos-tools.md)
+    names=$(sed -n '/^    containerNames:/,/]/p' docs/operating/chaos.md)
     for name in "${services[@]}" postgresql redis rabbitmq; do
         grep -qw -- "$name" <<<"$names"
         keep_load

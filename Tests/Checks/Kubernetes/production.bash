@@ -143,7 +143,7 @@ upgrades_by_page() {
 # The page's commands end with the verdict, so the fault comes from beside them.
 survives_killed_consumer() {
     (eventually has_logged ' outcomes' && delete_pods booking-intake) &
-    follow chaos 'Your own'
+    follow chaos 'In Kubernetes'
     wait $!
     judge_load
 }
@@ -152,7 +152,7 @@ fails_without_notifier() {
     in_cluster delete job chaos --cascade=foreground
     in_cluster annotate scaledobject caramelo-notifier autoscaling.keda.sh/paused-replicas=0
     in_cluster scale deployment/caramelo-notifier --replicas 0
-    follow chaos 'Your own' | tee "$scratch/verdict"
+    follow chaos 'In Kubernetes' | tee "$scratch/verdict"
     eventually job_is chaos 'Complete|Failed'
     job_is chaos Failed
     tail -n 1 "$scratch/verdict" | jq -e '.findings | tostring | contains("notifier")'

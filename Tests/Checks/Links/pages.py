@@ -1,4 +1,4 @@
-"""Reads the links and anchors of the Markdown files, and records those of a release."""
+"""Reads the links and anchors of the Markdown files."""
 
 import functools
 import pathlib
@@ -8,11 +8,8 @@ from harness import ROOT
 
 # What other programs have put here, with manuals of their own.
 OTHERS = {".build", ".git", ".local"}
-RELEASED = pathlib.Path(__file__).resolve().with_name("released.txt")
-RELEASED_HEADER = "# Released pages, each followed by its anchors. Tests/Checks/Releases/record adds to this file."
 LINK = re.compile(r"\]\(([^()\s]+)\)")
 HEADING = re.compile(r"#+ +(.*?) *#*")
-EXPLICIT_ANCHOR = re.compile(r'<a id="([^"]+)"></a>')
 CODE = re.compile(r"(`+).*?\1")
 
 
@@ -37,12 +34,10 @@ def prose(path: pathlib.Path) -> list[str]:
 
 @functools.cache
 def anchors(path: pathlib.Path) -> set[str]:
-    """The anchors that GitHub generates for a file's headings, and the file's explicit anchors."""
-    explicit: set[str] = set()
+    """The anchors that GitHub generates for a file's headings."""
     found: set[str] = set()
     for line in prose(path):
-        explicit.update(EXPLICIT_ANCHOR.findall(CODE.sub("", line)))
-        if heading := HEADING.fullmatch(EXPLICIT_ANCHOR.sub("", line)):
+        if heading := HEADING.fullmatch(line):
             text = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", heading[1]).lower()
             name = unique = re.sub(r"[^\w\- ]", "", text).replace(" ", "-")
             count = 0
@@ -50,7 +45,7 @@ def anchors(path: pathlib.Path) -> set[str]:
                 count += 1
                 unique = f"{name}-{count}"
             found.add(unique)
-    return found | explicit
+    return found
 
 
 def problem(path: pathlib.Path, link: str) -> str | None:
@@ -68,18 +63,3 @@ def problem(path: pathlib.Path, link: str) -> str | None:
 
 def links(path: pathlib.Path) -> list[str]:
     return [link for line in prose(path) for link in LINK.findall(CODE.sub("", line))]
-
-
-def released_anchors() -> dict[str, set[str]]:
-    """The recorded anchors of each released page, by the page's path in the repository."""
-    rows = [line.split() for line in RELEASED.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
-    return {row[0]: set(row[1:]) for row in rows if row}
-
-
-def record_pages() -> None:
-    """Adds the pages and their current anchors to released.txt. Existing entries are never removed."""
-    released = released_anchors()
-    for path in all_pages():
-        released.setdefault(path.relative_to(ROOT).as_posix(), set()).update(anchors(path))
-    lines = [" ".join([page, *sorted(released[page])]) for page in sorted(released)]
-    RELEASED.write_text("\n".join([RELEASED_HEADER, *lines, ""]), encoding="utf-8")

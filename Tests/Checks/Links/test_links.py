@@ -1,10 +1,18 @@
-"""The links in all Markdown files, and the links that others may have to a released manual."""
+"""The links in all Markdown files, and the pages to which programs, alerts and settings files point."""
 
-from harness import ROOT
+from harness import ROOT, output_of
 
-from .pages import all_pages, anchors, links, problem, released_anchors
+from .pages import all_pages, links, problem
 
-INDEXES = [ROOT / "docs/README.md", ROOT / "docs/reference/messages.md", ROOT / "docs/upgrading.md"]
+INDEXES = [ROOT / "docs/README.md", ROOT / "docs/reference/messages.md"]
+# The messages, charts, settings files and AsyncAPI documents of earlier releases name these pages. Their alerts link to
+# the headings of helm/README.md, which the chart's checks cover.
+NAMED_BY_RELEASES = [
+    *(f"integrating/{name}" for name in "bookings checkout first-booking listening publishing shop trips".split()),
+    *(f"operating/{name}" for name in """chaos currency kubernetes lost-data monitoring move-servers production publishers
+        release-files rollback servers sizing""".split()),
+    "reference/licences", "reference/settings",
+]
 
 
 def test_relative_links_resolve():
@@ -14,16 +22,17 @@ def test_relative_links_resolve():
 
 def test_indexes_list_every_page():
     listed = {(index.parent / link.partition("#")[0]).resolve() for index in INDEXES for link in links(index)}
-    pages = {page for page in (ROOT / "docs").rglob("*.md") if not page.read_text(encoding="utf-8").startswith("# Moved\n")}
+    pages = set((ROOT / "docs").rglob("*.md"))
     unlisted = sorted(str(page.relative_to(ROOT)) for page in pages - listed - {INDEXES[0]})
     assert not unlisted, f"add to docs/README.md: {unlisted}"
 
 
-def test_released_pages_exist():
-    assert not [page for page in released_anchors() if not (ROOT / page).is_file()], "keep each page, with a link to its new location"
+def test_pages_that_other_files_name_exist():
+    sources = [".dev", ".github", "Services", "Shared", "helm", "k8s", "docker-compose.yml", ":!*.md"]
+    named = output_of("git", "grep", "-IohE", r"\b(docs|helm|k8s)/[a-zA-Z0-9/.-]+\.md(#[a-z0-9-]+)?", "--", *sources, cwd=ROOT).split()
+    assert named
+    assert not {address for address in named if problem(ROOT / "README.md", address)}
 
 
-def test_released_anchors_exist():
-    missing = [f'{page}: keep the heading, or add <a id="{name}"></a>' for page, names in released_anchors().items()
-               if (ROOT / page).is_file() for name in sorted(names - anchors(ROOT / page))]
-    assert not missing, "\n".join(missing)
+def test_pages_that_releases_name_exist():
+    assert not [page for page in NAMED_BY_RELEASES if not (ROOT / "docs" / f"{page}.md").is_file()]

@@ -1,4 +1,4 @@
-"""Runs the lists of commands in the folder `scripts`. A line is `RELEASE VERB COMMAND`; docs/internals/release-checks.md explains them."""
+"""Runs the lists of commands in the folder `scripts`. A line is `RELEASE VERB COMMAND`; docs/internals/releasing.md explains them."""
 
 import json
 import shutil

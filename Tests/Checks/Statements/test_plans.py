@@ -10,7 +10,7 @@ from typing import Any, Iterator
 
 from harness import psql
 
-# Those that stay small, or are read whole once an hour; see docs/operating/growth.md.
+# Those that stay small, or are read whole once an hour; see docs/operating/sizing.md.
 SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "drains", "forgotten", "group_askers", "leases",
                 "epochs", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys",
                 "schema_versions", "unannounced"}

@@ -5,7 +5,7 @@ import Logging
 
 // A database that was restored to an earlier state would reuse booking numbers and event ids. Whenever that may have
 // happened, a new epoch begins: booking numbers are skipped, and new events get different ids. See
-// docs/internals/epochs.md.
+// docs/internals/booking-intake.md.
 
 extension PostgresStatement {
     /// The epoch of a new event. It is computed once for a statement.
