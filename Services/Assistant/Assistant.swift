@@ -18,7 +18,7 @@ struct Assistant: AsyncParsableCommand {
                     "time zone of days and of origins without a zone; must match stats (\(LocalClock.defaultName))",
                 "LLM_URL":
                     "a server of the OpenAI-compatible Chat Completions API, such as http://127.0.0.1:8099/v1 (unset: no model)",
-                "LLM_MODEL": "name of the model on that server; needed with LLM_URL",
+                "LLM_MODEL": "name of the model on that server; needed with LLM_URL (unset)",
                 "LLM_API_KEY": "API key for that server, if it needs one (unset)",
             ]),
         version: Contract.version)

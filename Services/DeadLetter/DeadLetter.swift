@@ -20,6 +20,7 @@ struct DeadLetter: AsyncParsableCommand {
                 "HTTP_TRUSTED_PROXIES":
                     "addresses and networks of proxies whose X-Forwarded-For is trusted, separated by commas (none)",
                 "HTTP_USER_HEADER": "header in which these proxies pass the authenticated user's name (none)",
+                "FIGURES_PAGE_URL": "public URL of the statistics page, for a link in the menu (unset)",
             ]),
         version: Contract.version,
         subcommands: [
