@@ -15,6 +15,8 @@ package struct HealthReplies: Sendable {
     var awaited: Set<HealthReporter> = []
     /// The number of each service's replicas that are connected to the broker, but have stopped replying.
     var silentReplicas: [HealthReporter: Int] = [:]
+    /// The codes of the problems that may be transient and have not lasted long enough to be reported.
+    var unconfirmedProblems: Set<String> = []
     /// Whether the broker has just accepted a connection. If not, a frozen broker can explain missing replies.
     var hasBrokerResponded = true
 
@@ -24,9 +26,9 @@ package struct HealthReplies: Sendable {
     package init() {}
 
     /// How many times a transient problem is checked again, at intervals of one second.
-    private static let maxRechecks = 5
+    static let maxRechecks = 5
     /// The codes of the findings that may be transient.
-    private static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
+    static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
     /// The maximum number of replicas that are queried for each service.
     static let maxReplicas = 32
 

@@ -109,7 +109,7 @@ package struct HealthReport: Encodable, Sendable {
             checks.topologyFindings + checks.serverFindings + checks.currencyFindings + checks.readinessFindings
             + checks.lossFindings + checks.warningFindings + checks.serviceFindings + checks.progressFindings
             + checks.waitingFindings
-        let problems = all.filter { $0.level == .problem }
+        let problems = all.filter { $0.level == .problem && !replies.unconfirmedProblems.contains($0.code) }
         findings = problems + all.filter { $0.level == .note }
         status = problems.isEmpty ? .ok : .problem
     }

@@ -76,6 +76,19 @@ struct HealthWatchTests {
         #expect(system.incidents.first?.hasPrefix("pricing: a replica stopped replying: lasted") == true)
     }
 
+    @Test("A queue without a consumer is a problem only if a takeover would have ended")
+    func unconsumed() {
+        var system = WatchedInstallation()
+        system.unconsumedQueue = QueueName.aftersales
+        system.watch(seconds: 4)
+        #expect(system.problems.isEmpty)
+        system.watch(seconds: 2)
+        #expect(system.problems == ["no_consumer"])
+        system.unconsumedQueue = nil
+        system.watch(seconds: 1)
+        #expect(system.incidents == ["the step changes stalled: recovered after 6 s"])
+    }
+
     @Test("A failed server is one incident, although several steps depend on it")
     func server() {
         var system = WatchedInstallation()

@@ -17,6 +17,8 @@ struct WatchedInstallation {
     var replicas: [HealthReporter: [Replica]] = [:]
     var isBrokerDown = false
     var isDatabaseDown = false
+    /// A queue that no replica consumes.
+    var unconsumedQueue: String?
     /// The messages a second that each replica of pricing handles.
     static let pricingRate = 20
     private(set) var history = HealthHistory()
@@ -88,7 +90,8 @@ struct WatchedInstallation {
     private var queues: [ServiceHealth.Queue] {
         Self.queueNames.filter { $0 != QueueName.deadLetterStore }.map { name in
             let service =
-                name.hasSuffix(".quarantine") ? nil : HealthReporter(rawValue: HealthStep.service(consuming: name))
+                name.hasSuffix(".quarantine") || name == unconsumedQueue
+                ? nil : HealthReporter(rawValue: HealthStep.service(consuming: name))
             return ServiceHealth.Queue(name, messages: 0, consumers: service.flatMap { replicas[$0]?.count } ?? 0)
         }
     }

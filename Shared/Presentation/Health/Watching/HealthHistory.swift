@@ -18,6 +18,8 @@ package struct HealthHistory: Sendable {
     /// When the newest reply arrived.
     package private(set) var lastReply: Double?
     private var log = IncidentLog()
+    /// Since when each problem that may be transient has been present, by code.
+    private var transientSince: [String: Double] = [:]
 
     package init() {}
 
@@ -36,7 +38,9 @@ package struct HealthHistory: Sendable {
 
     package mutating func add(_ sample: HealthSample) {
         let report = HealthReport(sample.replies, in: .english)
+        let unconfirmed = unconfirmedProblems(of: report, at: sample.time)
         latest = sample
+        latest?.replies.unconfirmedProblems = unconfirmed
         lastReply = sample.lastReply ?? lastReply
         log.add(sample, report)
         times.append(sample.time)
@@ -55,6 +59,17 @@ package struct HealthHistory: Sendable {
         times.removeFirst(count)
         values = values.mapValues { Array($0.dropFirst(count)) }
         log.forget(before: time)
+    }
+
+    /// As in a single check, a problem such as a queue without a consumer during a takeover must last to count. The
+    /// problems of the first sample count at once, because their age is unknown.
+    private mutating func unconfirmedProblems(of report: HealthReport, at time: Double) -> Set<String> {
+        let codes = Set(report.findings.filter { $0.level == .problem }.map(\.code))
+        let since = codes.intersection(HealthReplies.transientProblems).map {
+            ($0, transientSince[$0] ?? (times.isEmpty ? -.infinity : time))
+        }
+        transientSince = Dictionary(uniqueKeysWithValues: since)
+        return Set(transientSince.filter { time - $0.value < Double(HealthReplies.maxRechecks) }.keys)
     }
 
     private mutating func append(_ count: Int?, to measure: Measure) {

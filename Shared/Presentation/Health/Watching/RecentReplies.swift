@@ -67,6 +67,9 @@ struct RecentReplies: Sendable {
             // A second reply in the same round would give an erratic rate.
             guard seconds >= 0.5 else { return }
             reply.rates = new.handled.merging(old.handled, uniquingKeysWith: -).mapValues { Double($0) / seconds }
+        } else if let new = health.replica, Double(new.uptime) / 1_000 < Self.maxAge {
+            // A new replica may already have taken over all the work.
+            reply.rates = new.handled.mapValues { Double($0) / max(1, Double(new.uptime) / 1_000) }
         }
         replies[reporter, default: [:]][id] = reply
         if reporter == .bookingIntake { repliesOfIntake.append(reply) }
