@@ -66,12 +66,14 @@ extension HealthChecks {
         let replicas = formatter.count(count, "replica", "réplica")
         let text = localized(
             "\(service) has \(replicas) without a reply, frozen or overloaded. Messages that such a replica holds wait",
-            "\(service) tiene \(replicas) sin respuesta, por congelamiento o sobrecarga. Los mensajes que retiene esperan"
+            "\(service) tiene \(replicas) sin respuesta, por congelamiento o sobrecarga. "
+                + "Los mensajes que retiene esperan"
         )
         let fix = localized(
             "restart the replica whose `/readyz` does not respond, or wait until the broker disconnects it. "
                 + "Nothing is lost",
-            "reinicie la réplica cuyo `/readyz` no responde, o espere a que el broker la desconecte. No se pierde nada")
+            "reinicie la réplica cuyo `/readyz` no responde, o espere a que el broker la desconecte. "
+                + "No se pierde nada")
         return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
     }
 

@@ -39,9 +39,13 @@ struct IncidentLog: Sendable {
         update(to: isReconnecting ? current.intersection(faults.keys) : current, at: time, before: before)
     }
 
-    /// Forgets what had ended before `time`, and losses of replicas that are older.
+    /// Forgets the incidents that ended before `time`. An older loss of a replica is forgotten too, because it may have
+    /// been deliberate.
     mutating func forget(before time: Double) {
-        incidents.removeAll { $0.ends ?? (faults[$0.kind] == nil ? $0.begins : .infinity) < time }
+        incidents.removeAll { incident in
+            let isLastingFault = incident.ends == nil && faults[incident.kind] != nil
+            return !isLastingFault && incident.ends ?? incident.begins < time
+        }
         lastSeen = lastSeen.filter { $0.value >= time }
     }
 

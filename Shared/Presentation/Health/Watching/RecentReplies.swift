@@ -41,7 +41,8 @@ struct RecentReplies: Sendable {
             let count = min(max(consumers(of: reporter) ?? 0, reporter.hasServer ? 1 : 0), HealthReplies.maxReplicas)
             return (0..<count).map { index in
                 var query = HealthQuery()
-                query.omitsQueues = index > 0 || reporter != source ?? reporter
+                let asksForCounts = index == 0 && (source == nil || source == reporter)
+                query.omitsQueues = !asksForCounts
                 return (reporter, query)
             }
         }
@@ -91,28 +92,16 @@ struct RecentReplies: Sendable {
     private mutating func add(_ reporter: HealthReporter, to sample: inout HealthSample) {
         let time = sample.time
         let counts = counts.flatMap { time - $0.arrival < Self.maxAge ? $0 : nil }
-        let connected = counts == nil ? nil : consumers(of: reporter)
-        // If there are more replies than connected replicas, the oldest replies are from replicas that are gone.
-        let newestFirst = replies[reporter, default: [:]].values.sorted { $0.arrival > $1.arrival }
-        let current = newestFirst.enumerated()
-            .filter { $0.offset < connected ?? .max || $0.element.arrival > counts?.arrival ?? time }.map(\.element)
+        sample.replicaCounts[reporter] = counts == nil ? nil : consumers(of: reporter)
+        let current = currentReplies(of: reporter, connected: sample.replicaCounts[reporter])
         let punctual = current.filter { time - $0.arrival < Self.lateAge }
-        let hasIDs = punctual.allSatisfy { $0.health.replica != nil }
-        let late = hasIDs ? min(connected ?? 0, HealthReplies.maxReplicas) - punctual.count : 0
-        // If all replies are late, the broker is the likely cause.
-        let areOthersPunctual = time - (sample.lastReply ?? 0) < Self.lateAge
-        let isLate = late > 0 && areOthersPunctual && !isPaused(reporter, at: time)
-        lateSince[reporter] = isLate ? lateSince[reporter] ?? time : nil
-        let isSilent = lateSince[reporter].map { time - $0 >= Self.lateAge } ?? false
-
-        sample.replicaCounts[reporter] = connected
-        sample.replies.silentReplicas[reporter] = isSilent ? late : nil
+        sample.replies.silentReplicas[reporter] = silentReplicas(of: reporter, besides: punctual, in: sample)
         if var health = current.first?.health {
             for other in current.dropFirst() { health = health.addingProblems(of: other.health) }
             health.queues = counts?.queues ?? []
             sample.replies.byService[reporter] = health
             sample.replies.currencies[reporter] = Set(current.map { Currency(known: $0.health.currency) })
-        } else if lateSince[reporter] != nil, !isSilent {
+        } else if lateSince[reporter] != nil, sample.replies.silentReplicas[reporter] == nil {
             sample.replies.awaited.insert(reporter)
         } else if let failure = failures[reporter], time - failure.time < Self.maxAge || isPaused(reporter, at: time) {
             sample.replies.failures[reporter] = failure.error
@@ -124,9 +113,35 @@ struct RecentReplies: Sendable {
             sample.replicas.append(HealthSample.Replica(id: replica.id, service: reporter, startTime: startTime))
         }
         let rates = punctual.compactMap(\.rates)
-        for step in HealthStep.allCases where step.reporter == reporter && (!rates.isEmpty || connected == 0) {
+        guard !rates.isEmpty || sample.replicaCounts[reporter] == 0 else { return }
+        for step in HealthStep.allCases where step.reporter == reporter {
             sample.rates[step] = rates.flatMap { rates in step.queues.compactMap { rates[$0] } }.reduce(0, +)
         }
+    }
+
+    /// The replies of a service's running replicas, newest first. If there are more replies than connected replicas,
+    /// the oldest replies are from replicas that are gone, unless they are newer than the count.
+    private func currentReplies(of reporter: HealthReporter, connected: Int?) -> [Reply] {
+        let all = replies[reporter, default: [:]].values.sorted { $0.arrival > $1.arrival }
+        guard let connected, let counts else { return all }
+        return all.prefix(connected) + all.dropFirst(connected).filter { $0.arrival > counts.arrival }
+    }
+
+    /// The number of connected replicas that have been late for too long; `nil` if there are none.
+    private mutating func silentReplicas(
+        of reporter: HealthReporter, besides punctual: [Reply], in sample: HealthSample
+    ) -> Int? {
+        let late = min(sample.replicaCounts[reporter] ?? 0, HealthReplies.maxReplicas) - punctual.count
+        let areReplicasDistinguishable = punctual.allSatisfy { $0.health.replica != nil }
+        // If all replies are late, the broker is the likely cause.
+        let isAnyServicePunctual = sample.time - (sample.lastReply ?? 0) < Self.lateAge
+        guard late > 0, areReplicasDistinguishable, isAnyServicePunctual, !isPaused(reporter, at: sample.time) else {
+            lateSince[reporter] = nil
+            return nil
+        }
+        let since = lateSince[reporter] ?? sample.time
+        lateSince[reporter] = since
+        return sample.time - since >= Self.lateAge ? late : nil
     }
 
     /// The number of consumers of a service's health queue. Each replica has exactly one, whereas some other queues
