@@ -5,6 +5,7 @@ so a table is read whole only where no index fits. Run it after the tests that c
 """
 
 import json
+import re
 from pathlib import Path
 from typing import Any, Iterator
 
@@ -14,6 +15,8 @@ from harness import psql
 SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "drains", "forgotten", "group_askers", "leases",
                 "epochs", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys",
                 "schema_versions", "unannounced"}
+# This filter discards only the rows of destinations for tests, whose number does not grow with the airline's business.
+OMITS_TESTS = re.compile(r"\(NOT starts_with\((\w+\.)?destination, \$\d+\)\)")
 # Idle services run far fewer different statements, and the tests in Live cause more.
 MIN_STATEMENTS = 100
 
@@ -45,7 +48,7 @@ def faults(node: Plan, partial: set[str], is_limited: bool = False, parent: str 
         yield f"reads all of {table}"
     is_scan = kind in ("Index Scan", "Index Only Scan", "Bitmap Index Scan")
     if is_scan and "Index Cond" not in node and node["Index Name"] not in partial and table not in SMALL_TABLES:
-        if not is_limited or "Filter" in node:
+        if not is_limited or ("Filter" in node and not OMITS_TESTS.fullmatch(node["Filter"])):
             yield f"reads all of the index {node['Index Name']}"
     for child in node.get("Plans", []):
         # What is sorted, grouped or joined is read to its end first.
