@@ -40,7 +40,7 @@ declare_parts() {
     part release letters release tests,power "Dead letters" \
         with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
     part release broker release pika "Broker setup, publishers and the doctor" python_tests Broker
-    part release pages release browser,pika "Both pages in a browser" python_tests Page
+    part release pages release browser,pika "The web pages in a browser" python_tests Page
     part release releases release examples "The examples of every release" long_python_tests Releases
     part release faults debug - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
         kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped

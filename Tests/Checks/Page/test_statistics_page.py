@@ -127,7 +127,7 @@ def test_revenue(browser):
     assert not browser.run("!!document.getElementById('live')"), "the page would repeat its query"
     file = browser.run("fetch(document.querySelector('#ledger a[href$=csv]').href).then(answer => answer.text())")
     sales = [line for line in file.splitlines() if DESTINATION in line]
-    assert len(sales) > 3 * DAYS and sales[0].endswith(",100000.00,,,"), sales[:3]
+    assert len(sales) > 3 * DAYS and sales[0].endswith(",100000.00,imported history,,,unknown"), sales[:3]
 
 
 def test_outlook(browser):
