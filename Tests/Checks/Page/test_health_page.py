@@ -2,7 +2,6 @@
 
 import json
 import signal
-import time
 
 import pytest
 
@@ -73,9 +72,9 @@ def test_turns_stale_while_the_broker_does_not_respond(page, servers):
 def test_keeps_naming_a_frozen_database(page, servers):
     servers.control("pause", "postgres")
     try:
-        shows(page, ".incidents", "PostgreSQL failed")
-        # Long enough for health queries to pile up, if each one waited for the database.
-        time.sleep(12)
+        # Long enough for health queries to pile up, if each query waited for the database.
+        lasting = r"/PostgreSQL failed . not recovered for (1[2-9]|[2-9]\d) s/"
+        page.until(f"{lasting}.test(document.querySelector('.incidents').textContent)")
         shows(page, ".findings", "can't use PostgreSQL")
     finally:
         servers.control("resume", "postgres")

@@ -89,6 +89,13 @@ struct HealthWatchTests {
         #expect(system.incidents == ["the step changes stalled: recovered after 6 s"])
     }
 
+    @Test("The first sample already shows a frozen service", arguments: [HealthReporter.pricing, .bookingIntake])
+    func firstSample(_ service: HealthReporter) {
+        var system = WatchedInstallation(frozen: service, seconds: 0)
+        while system.history.latest == nil { system.watch(seconds: 1) }
+        #expect(system.problems == ["no_reply"])
+    }
+
     @Test("A failed server is one incident, although several steps depend on it")
     func server() {
         var system = WatchedInstallation()
@@ -117,7 +124,10 @@ struct HealthWatchTests {
     @Test("Replicas of 1.0 are counted, but have no rate")
     func previousRelease() {
         var system = WatchedInstallation()
-        for index in 0...1 { system.replicas[.pricing]?[index].isOld = true }
+        system.replicas[.pricing]?[0].isOld = true
+        system.watch(seconds: 15)
+        #expect(system.latest(.rate(.pricing)) == nil)
+        system.replicas[.pricing]?[1].isOld = true
         system.watch(seconds: 15)
         #expect(system.incidents.isEmpty && system.problems.isEmpty)
         #expect(system.latest(.replicas(.pricing)) == 2 && system.latest(.rate(.pricing)) == nil)

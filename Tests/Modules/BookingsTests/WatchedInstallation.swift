@@ -25,12 +25,15 @@ struct WatchedInstallation {
     private(set) var time = 0.0
     private var recent = RecentReplies(at: 0)
 
-    /// Watches two replicas of each required service for five seconds.
-    init() {
+    /// Watches two replicas of each required service.
+    /// - Parameter frozen: a service whose replicas are frozen before the watch begins.
+    init(frozen: HealthReporter? = nil, seconds: Int = 5) {
         for service in HealthReporter.allCases where service != .assistant {
-            replicas[service] = (1...2).map { Replica(id: "\(service) \($0)", start: -100) }
+            replicas[service] = (1...2).map {
+                Replica(id: "\(service) \($0)", start: -100, isFrozen: service == frozen)
+            }
         }
-        watch(seconds: 5)
+        watch(seconds: seconds)
     }
 
     mutating func start(_ service: HealthReporter) {

@@ -78,7 +78,6 @@ struct RecentReplies: Sendable {
 
     /// The current state; `nil` while the first replies are awaited.
     mutating func sample(at time: Double) -> HealthSample? {
-        guard counts != nil || time - start >= Self.maxAge else { return nil }
         replies = replies.mapValues { $0.filter { time - $0.value.arrival < Self.maxAge } }
         repliesOfIntake.removeAll { time - $0.arrival >= Self.maxAge }
         var sample = HealthSample(time: time)
@@ -86,7 +85,9 @@ struct RecentReplies: Sendable {
         sample.replies.hasBrokerResponded = false
         sample.replies.earlier = repliesOfIntake.first?.health
         for reporter in HealthReporter.allCases { add(reporter, to: &sample) }
-        return sample
+        // A first sample without these replies would show a frozen service as healthy.
+        let isIncomplete = counts == nil || lateSince.keys.contains { sample.replies.silentReplicas[$0] == nil }
+        return isIncomplete && time - start < Self.maxAge ? nil : sample
     }
 
     private mutating func add(_ reporter: HealthReporter, to sample: inout HealthSample) {
@@ -113,7 +114,8 @@ struct RecentReplies: Sendable {
             sample.replicas.append(HealthSample.Replica(id: replica.id, service: reporter, startTime: startTime))
         }
         let rates = punctual.compactMap(\.rates)
-        guard !rates.isEmpty || sample.replicaCounts[reporter] == 0 else { return }
+        let isRateKnown = punctual.isEmpty ? sample.replicaCounts[reporter] == 0 : rates.count == punctual.count
+        guard isRateKnown else { return }
         for step in HealthStep.allCases where step.reporter == reporter {
             sample.rates[step] = rates.flatMap { rates in step.queues.compactMap { rates[$0] } }.reduce(0, +)
         }
