@@ -116,11 +116,11 @@ final class Shop {
     /// Waits for the event with the last name and for all earlier events. Then expects exactly one change for each
     /// name, in order.
     func expectNames(of id: String, _ names: [String], sourceLocation: SourceLocation = #_sourceLocation) async throws {
+        let finalNameCount = names.count { $0 == names.last }
         try await wait("the changes of \(id) are announced") {
             let changes = try changes(of: id)
             let hasGaps = Set(changes.map(\.change)).count != changes.last?.change
-            return !hasGaps && changes.count >= names.count
-                && changes.contains { $0.booking.passengerName == names.last }
+            return !hasGaps && changes.count { $0.booking.passengerName == names.last } >= finalNameCount
         }
         let announced = try changes(of: id)
         #expect(announced.compactMap(\.booking.passengerName) == names, "\(id)", sourceLocation: sourceLocation)

@@ -9,6 +9,9 @@ extension OrderTests {
     private static let crashPoints =
         ["received", "stored", "confirmed", "acked"].map { "\($0):\(QueueName.aftersales):\(change)" }
         + ["received", "stored", "published", "confirmed"].map { "\($0):inbox:\(change)" }
+    /// The names recur, but no sequence directly follows itself. Without ids, the second half of A, B, A, B cannot be
+    /// distinguished from a redelivery of the first half if the consumer dies between the two halves.
+    private static let names = ["A", "B", "A", "C", "A", "B"]
 
     @Test(
         "each command of a chain takes effect once and in order, after a kill at any crash point",
@@ -67,7 +70,7 @@ extension OrderTests {
                 try await system.bookings("status = 'confirmed'") == 3 * ids.count
             }
             for (id, crashPoints) in zip(ids, rounds) {
-                // Freezes the replica, so that the whole chain is delivered before the kill.
+                // Freezes the replica, so that it does not reach a crash point before the point is armed.
                 injector.victim.signal(SIGSTOP)
                 try sendChain(about: id, shop)
                 for crashPoint in crashPoints {
@@ -80,7 +83,7 @@ extension OrderTests {
                 try system.start("booking-intake")
                 // All redelivered commands come before this command.
                 try await shop.expectDone([shop.command("change", id, ["passenger_name": "End"], .withReply)])
-                try await shop.expectNames(of: id, ["A", "B", "A", "B", "C", "End"])
+                try await shop.expectNames(of: id, Self.names + ["D", "End"])
                 try await shop.wait("nothing stays stored") { try await system.storedCommands() == 0 }
                 #expect(try await system.bookings("request_id = '\(id)' AND flight_id IS NULL") == 1, "\(crashPoints)")
             }
@@ -106,11 +109,11 @@ extension OrderTests {
     /// Sends name changes that repeat earlier names, a flight change that is refused, a cancellation of another
     /// booking, and an unreadable command.
     private func sendChain(about id: String, _ shop: Shop) throws {
-        try shop.rename(id, to: ["A", "B", "A", "B"])
+        try shop.rename(id, to: Self.names)
         try shop.command("change", id, ["flight_id": "full-\(id)"])
         try shop.command("cancel", "other-\(id)")
         try shop.send(Self.change, "no JSON about \(id)")
-        try shop.rename(id, to: ["C"])
+        try shop.rename(id, to: ["D"])
     }
 
     /// Expects exactly the dead letters of the chains, including letters that were still unpublished at a crash.
