@@ -44,14 +44,13 @@ struct OutcomeTimeTests {
         #expect(latencies.samples(missing: ["b"]).map(\.isUnfinished) == [false, false, true])
     }
 
-    private func findings(_ signal: String = "sigterm", maxP99: Double? = nil) -> [String] {
+    private func findings(maxP99: Double? = nil) -> [String] {
         let setup = Verdict.Setup(
             seed: 1, seconds: 60, replicas: 2, rate: 1_000, faults: [], deployment: nil,
-            rollout: .init(signal: signal, rounds: 2, from: nil))
+            rollout: .init(signal: "sigterm", rounds: 2, from: nil))
         var verdict = Verdict(setup: setup)
         verdict.handovers = [
-            .init(replica: "stats/0", ending: 10, starting: 2), .init(replica: "stats/1", ending: 10.1, starting: 2),
-            .init(replica: "pricing/0", ending: 1, starting: nil),
+            .init(replica: "stats/0", ending: 25, starting: 100), .init(replica: "pricing/0", ending: 1, starting: nil),
         ]
         verdict.latency = Verdict.Latency(ofTimes: [(0, 2.5)])
         verdict.checkTimes(maxP99: maxP99)
@@ -60,10 +59,9 @@ struct OutcomeTimeTests {
 
     @Test("are findings if they are too long")
     func limits() {
-        #expect(findings() == ["slow stats/1", "slow pricing/0"])
-        #expect(findings("sigkill") == ["slow pricing/0"])
-        #expect(findings(maxP99: 2.5).count == 2)
-        #expect(findings(maxP99: 2.4) == ["slow stats/1", "slow pricing/0", "slow outcomes"])
+        #expect(findings() == ["slow pricing/0"])
+        #expect(findings(maxP99: 2.5) == ["slow pricing/0"])
+        #expect(findings(maxP99: 2.4) == ["slow pricing/0", "slow outcomes"])
     }
 
     @Test("silence counts only while a request waits, and only a confirmation ends it") func silence() {

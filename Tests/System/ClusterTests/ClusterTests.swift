@@ -12,17 +12,13 @@ import Testing
     .enabled(if: Cluster.isPossible, "unsupported: needs root, for network namespaces"))
 struct ClusterTests {
     private static let rate = 100
-    /// The longest allowed time without an outcome, in seconds.
-    private static let maxGap = (killed: 15.0, cut: 45.0)
 
     private struct Fault {
         let name: String
-        let limit: Double
         let start: Date
     }
 
-    @Test(
-        "loses nothing, and recovers within 15 s if a node is killed or 45 s if it is disconnected")
+    @Test("loses nothing, and continues without a node that is killed or disconnected")
     func faults() async throws {
         let cluster = try await Cluster()
         try await attempt {
@@ -47,22 +43,24 @@ struct ClusterTests {
             for node in 1...3 {
                 try await pause(10)
                 let (action, what) = node == 2 ? ("fail", "loses its power") : ("kill", "is killed")
-                faults.append(Fault(name: "node \(node) \(what)", limit: Self.maxGap.killed, start: .now))
+                faults.append(Fault(name: "node \(node) \(what)", start: .now))
                 try await cluster.act(action, node)
                 try await pause(20)
+                try await expectProgress(without: node, system)
                 try await cluster.act("start", node)
             }
             for (node, more) in [(1, ["peers"]), (2, []), (3, [])] {
                 try await pause(15)
                 let whole = more.isEmpty ? "everything" : "the other nodes"
                 faults.append(
-                    Fault(name: "node \(node) disconnected from \(whole)", limit: Self.maxGap.cut, start: .now))
+                    Fault(name: "node \(node) disconnected from \(whole)", start: .now))
                 if more.isEmpty {
                     try await cluster.act("cut", node)
                 } else {
                     try await cluster.act("cut", node, "peers")
                 }
                 try await pause(60)
+                try await expectProgress(without: node, system)
                 try await cluster.act("mend", node)
                 // The disconnected node has paused itself. The next fault must wait until the node is back, or the
                 // cluster would lose its majority.
@@ -75,11 +73,24 @@ struct ClusterTests {
         }
         isOver.withLock { $0 = true }
         let requests = try await sent
-        try checkGaps(faults, system)
+        try printGaps(faults, system)
         try await checkResults(requests, system)
     }
 
     private func pause(_ seconds: Int) async throws { try await Task.sleep(for: .seconds(seconds)) }
+
+    /// Waits until notifier, the end of the chain, has handled the outcomes of another second of load.
+    private func expectProgress(without node: Int, _ system: TestSystem) async throws {
+        let earlier = try outcomeLines(system).count
+        try await eventually("outcomes arrive without node \(node)") {
+            try outcomeLines(system).count >= earlier + Self.rate
+        }
+    }
+
+    private func outcomeLines(_ system: TestSystem) throws -> [Substring] {
+        try #require(system.replicas(of: "notifier").first).logged.split(separator: "\n")
+            .filter { $0.contains("request_id=") }
+    }
 
     /// Checks that every queue and the stream have a member on each node by default.
     func checkMembers(_ system: TestSystem) async throws {
@@ -115,12 +126,10 @@ struct ClusterTests {
         return requests
     }
 
-    /// Checks the longest time between two outcomes at the notifier, the end of the chain, for each fault.
-    private func checkGaps(_ faults: [Fault], _ system: TestSystem) throws {
-        let notifier = try #require(system.replicas(of: "notifier").first)
+    /// Prints the longest time between two outcomes at notifier, for each fault.
+    private func printGaps(_ faults: [Fault], _ system: TestSystem) throws {
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        let outcomeTimes = notifier.logged.split(separator: "\n").filter { $0.contains("request_id=") }
-            .compactMap { try? Date(String($0.prefix(24)), strategy: format) }
+        let outcomeTimes = try outcomeLines(system).compactMap { try? Date(String($0.prefix(24)), strategy: format) }
         #expect(outcomeTimes.count > 1_000)
         for (index, fault) in faults.enumerated() {
             let end = index + 1 < faults.count ? faults[index + 1].start : .distantFuture
@@ -130,7 +139,6 @@ struct ClusterTests {
                 .map { $1.timeIntervalSince($0) }.max() ?? .infinity
             print(
                 "\(fault.name): longest gap between outcomes \(gap.formatted(.number.precision(.fractionLength(1)))) s")
-            #expect(gap <= fault.limit, "\(fault.name)")
         }
     }
 

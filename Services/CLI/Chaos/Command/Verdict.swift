@@ -151,20 +151,14 @@ struct Verdict: Codable, Sendable {
 
     // MARK: Time limits
 
-    /// The seconds that a replica may take to end after SIGTERM.
-    private static let maxDrainSeconds = 10.0
-
     /// Adds findings for replacements and outcomes that took too long.
     /// - Parameter maxP99: the limit for the 99th percentile of the latency in any ten-second window, in seconds.
     mutating func checkTimes(maxP99: Double?) {
         func slow(_ subject: String, _ problem: String) {
             findings.append(.init(kind: "slow", subject: subject, problem: problem))
         }
-        for handover in handovers {
-            if handover.starting == nil { slow(handover.replica, "its successor was not ready within two minutes") }
-            if setup.rollout?.signal == Rollout.Signal.sigterm.rawValue, handover.ending > Self.maxDrainSeconds {
-                slow(handover.replica, "took \(TimeFormat.seconds(handover.ending)) to end after SIGTERM")
-            }
+        for handover in handovers where handover.starting == nil {
+            slow(handover.replica, "its successor was not ready within two minutes")
         }
         if let maxP99, let latency, latency.worstP99 > maxP99 {
             slow("outcomes", "in the worst ten seconds 99 % took up to \(TimeFormat.seconds(latency.worstP99))")

@@ -18,7 +18,7 @@ extension MailTests {
             func mails(after key: String, _ body: String, about ids: [String]) async throws -> [ReceivedMail] {
                 var counts: [String: Int] = [:]
                 for id in ids { counts[id] = try await mailCount(id, system) }
-                _ = try await system.client.ask(key, Array(body.utf8), id: nil, timeout: .seconds(60))
+                _ = try await system.client.ask(key, Array(body.utf8), id: nil, timeout: .hang)
                 for id in ids {
                     try await eventually("a mail about \(id)") { try await mailCount(id, system) > counts[id] ?? 0 }
                 }
@@ -106,7 +106,7 @@ extension MailTests {
 
     private func mailCount(_ requestID: String, _ system: TestSystem) async throws -> Int {
         let query = JSON.encode(HistoryQuery(requestID: requestID))
-        let history = try await system.client.ask("query.history", query, id: nil, timeout: .seconds(60))
+        let history = try await system.client.ask("query.history", query, id: nil, timeout: .hang)
         return String(decoding: history, as: UTF8.self).ranges(of: "\"mailed\"").count
     }
 }

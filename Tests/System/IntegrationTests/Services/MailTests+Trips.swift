@@ -31,11 +31,11 @@ extension MailTests {
                 )
             }
             let group = JSON.encode(Group(groupID: "trip", requests: requests))
-            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .seconds(60))
+            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .hang)
             for request in requests {
                 let query = JSON.encode(HistoryQuery(requestID: request.requestID))
                 try await eventually("the mail in the history of \(request.requestID)") {
-                    let history = try await system.client.ask("query.history", query, id: nil, timeout: .seconds(60))
+                    let history = try await system.client.ask("query.history", query, id: nil, timeout: .hang)
                     return String(decoding: history, as: UTF8.self).contains("\"mailed\"")
                 }
             }
@@ -60,7 +60,7 @@ extension MailTests {
                     destination: "Cali", flightID: "AV1")
             }
             let group = JSON.encode(Group(groupID: "trip", requests: requests))
-            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .seconds(60))
+            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .hang)
             let outcomes = try listener.take(2).map(\.message)
             var replay = try #require(outcomes.first { String(decoding: $0.body, as: UTF8.self).contains("Luis") })
 

@@ -118,9 +118,10 @@ actor Supervisor {
         let old = states[replica]?.process
         let begin = ContinuousClock.now
         signal(number, to: replica)
-        let isReplaced = await isTrue(within: .seconds(20)) { states[replica]?.process !== old }
+        // The chart, the Compose project and the systemd unit allow the same grace period.
+        let isReplaced = await isTrue(within: .seconds(30)) { states[replica]?.process !== old }
         if !isReplaced, !isStopping {
-            unexpectedExits.append("\(replica) was killed 20 s after SIGTERM: \(old?.lastLines ?? "")")
+            unexpectedExits.append("\(replica) was killed 30 s after SIGTERM: \(old?.lastLines ?? "")")
             signal(SIGKILL, to: replica)
         }
         let isStarted = await isTrue(within: limit) {
