@@ -67,7 +67,9 @@ struct Chaos: LongRun {
     var yes = false
     @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to hold seats and book at firm prices.")
     var checkouts = true
-    @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to check trips and the ledger, which 0.5 lacks.")
+    @Flag(
+        inversion: .prefixedNo,
+        help: "With --amqp-url or --from: whether to check trips and the ledger, which needs replicas of 1.0 or later.")
     var trips = true
     @Flag(help: "Run booking-intake with REQUIRE_FLIGHT=1. With --amqp-url, the setting is detected instead.")
     var requireFlight = false
@@ -108,7 +110,9 @@ struct Chaos: LongRun {
         if !checkouts, !isInstallation {
             throw ValidationError("--no-checkouts requires --amqp-url. Other runs include checkouts.")
         }
-        if !trips, !isInstallation { throw ValidationError("--no-trips requires --amqp-url.") }
+        if !trips, !isInstallation, rollout.from == nil {
+            throw ValidationError("--no-trips requires --amqp-url or --from.")
+        }
         if requireFlight, isInstallation {
             throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: omit --require-flight.")
         }

@@ -12,8 +12,8 @@ struct TripCoverage: Sendable {
 
     /// - Parameter timeout: how long to wait for each reply of an existing installation.
     init(_ setup: Verdict.Setup, amqpURL: String, timeout: Duration) async throws {
-        guard setup.trips, setup.rollout?.from == nil else {
-            withoutTrips = setup.trips ? "the run includes replicas of another release" : "--no-trips was given"
+        guard setup.trips else {
+            withoutTrips = "--no-trips was given"
             withoutLedger = withoutTrips
             return
         }
