@@ -1,6 +1,6 @@
 # Compiles.
 
-# These flags only shorten the build. Backtraces still have lines; for a debugger use `swift build`.
+# These flags shorten debug builds. Backtraces still have lines; for a debugger use `swift build`.
 readonly QUICKLY=(
     -debug-info-format none -Xswiftc -gline-tables-only
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
@@ -24,13 +24,12 @@ choose_compilation_mode() {
     fi
 }
 
+# Runs a command with huge pages, which make the compiler faster.
+with_huge_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 "$@"; }
+
 # Runs SwiftPM: swiftpm build|package ARGUMENT...
-# The compiler is faster with huge pages. The scripts rely on the folders of the native build system, which is not the
-# default from Swift 6.4 on.
-swiftpm() {
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 \
-        swift "$1" --build-system native "${@:2}"
-}
+# The scripts rely on the folders of the native build system, which is not the default from Swift 6.4 on.
+swiftpm() { with_huge_pages swift "$1" --build-system native "${@:2}"; }
 
 # Installs Debian's packages, including the packages $@. Before the first build it fetches Swift's at the same time:
 # each uses only one CPU.
@@ -50,14 +49,17 @@ setup_and_fetch() {
 }
 
 # Runs `swift build` with the arguments. Shows its progress, the warnings about this project, and any errors.
+# A release build takes no other arguments than `-c release`, so that every release build equals the shipped build.
 compile() {
     local log=$local/build.log
     mkdir -p "$local"
-    if [[ $* != *"-c release"* ]]; then
+    if [[ $* == "-c release" ]]; then
+        set -- with_huge_pages Shared/Packaging/compile
+    else
         choose_compilation_mode
-        set -- "$@" "${DEBUG_FLAGS[@]}"
+        set -- swiftpm build "$@" "${DEBUG_FLAGS[@]}" "${QUICKLY[@]}"
     fi
-    if with_progress build_progress "$log" swiftpm build "$@" "${QUICKLY[@]}"; then
+    if with_progress build_progress "$log" "$@"; then
         grep -F ': warning: ' "$log" | grep -F -e "$root/Services/" -e "$root/Shared/" -e "$root/Tests/" | sort -u | head || true
         return
     fi
