@@ -10,6 +10,12 @@ book() {
     bookings request --json --id "$1" --name "Ana Gómez" --age 34 --email ana@example.com --destination Cali "${@:2}"
 }
 
+# book_flights ID FLIGHT FLIGHT: books an adult and a child on both flights, without naming a destination.
+book_flights() {
+    bookings request --json --id "$1" --name "Ana Gómez" --age 34 --email "$1@example.com" --with "Luis Gómez, 9" \
+        --flight "$2" --flight "$3"
+}
+
 # schedule ID SEATS OPTION...: a flight to Cali that does not depart while these recordings are in use.
 schedule() {
     bookings flight schedule "$1" --json --destination Cali --departs 2099-01-01T10:00:00Z --seats "$2" "${@:3}"
