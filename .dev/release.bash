@@ -68,6 +68,8 @@ publish_command() {
     [[ ${tag#v} == "$version" ]] || die "the tag is $tag, but the version in Shared/Contract/Version.swift is $version"
     [[ $(git rev-parse --quiet --verify "refs/tags/$tag^{commit}") == "$(git rev-parse HEAD)" ]] ||
         die "the tag $tag does not name the commit that is checked out"
+    [[ -n $(git ls-files Package.resolved) ]] ||
+        die "the tag lacks Package.resolved, so the tests may have run with other versions of the Swift packages"
     has_current_release release || die "commit all changes, and run ./dev release first"
     (cd "$release_files" && sha256sum --check --quiet SHA256SUMS) || die "a file has changed; run ./dev release again"
     install_missing gh skopeo

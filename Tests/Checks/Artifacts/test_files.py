@@ -29,7 +29,7 @@ def test_files_are_those_of_the_manual(files, version):
     page = (ROOT / "docs/operating/release-files.md").read_text()
     architecture = output_of("dpkg", "--print-architecture").strip()
     names = {name.replace("VERSION", version).replace("amd64", architecture) for name in re.findall(r"(?m)^\| `(.+?)`", page)}
-    assert {path.name.replace("~", "-") for path in files.iterdir()} == names
+    assert {path.name for path in files.iterdir()} == names
 
 
 def test_checksums_cover_all_files(files):

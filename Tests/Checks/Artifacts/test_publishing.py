@@ -34,7 +34,8 @@ def checkout(tmp_path, files, version):
     folder = tmp_path / "checkout"
     (folder / ".local").mkdir(parents=True)
     output_of("cp", "-r", "--parents", "dev", ".dev", ".gitignore", "Shared/Tools/Servers", "helm", folder, cwd=ROOT)
-    for command in ["init"], ["add", "."], ["commit", "-m", "Start"], ["tag", f"v{version}"], ["tag", "9.9.9"]:
+    output_of("cp", files / "Package.resolved", folder)
+    for command in ["init"], ["add", "--force", "."], ["commit", "-m", "Start"], ["tag", f"v{version}"], ["tag", "9.9.9"]:
         output_of(*GIT, *command, cwd=folder)
     output_of("cp", "-r", files, folder / ".local/release")
     (folder / ".local/release-origin").write_text(output_of(*GIT, "rev-parse", "HEAD", cwd=folder).strip() + " release\n")
@@ -66,6 +67,7 @@ def test_image_and_files_are_published(publish, registry, files, version, tmp_pa
 @pytest.mark.parametrize("tag, change, error", [
     ("9.9.9", "true", "the tag is 9.9.9"),
     (None, f"{' '.join(GIT)} commit --allow-empty -m Later", "does not name the commit"),
+    (None, "git rm --cached Package.resolved", "lacks Package.resolved"),
     (None, "echo >>helm/README.md", "commit all changes"),
     (None, "sed -i s/release/debug/ .local/release-origin", "run ./dev release first"),
     (None, "echo >>.local/release/Package.resolved", "a file has changed"),
