@@ -95,11 +95,6 @@ hides_administrator() {
 
 keeps_setup_log() { in_cluster logs job/caramelo-broker-setup | grep 'is up to date'; }
 
-keda_reads_triggers() {
-    has_keda || unsupported "this cluster has no KEDA"
-    eventually reads_all_triggers
-}
-
 # doctor_ends CONDITION
 doctor_ends() {
     in_cluster delete job doctor --ignore-not-found --cascade=foreground
