@@ -16,12 +16,13 @@ declare -rA PACKAGES_OF=(
     [chart]="$PYTEST prometheus python3-pika python3-venv"
     [kubernetes]='iproute2 iptables openssl python3-pika'
     [artifacts]="$PACKAGING $IMAGE_BUILDING"
+    [previous]="$PACKAGING $IMAGE_BUILDING"
     [registry]='docker-registry gh openssl skopeo'
     [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2 python3-qpid-proton
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
-    # These only select Swift targets, or require root.
-    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [-]=''
+    # These only select Swift targets, require root, or mark a part that reads the manual's sentences or tables.
+    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [manual]='' [-]=''
 )
 
 # Installs the packages of the needs $@.
@@ -47,17 +48,20 @@ prepare_parts() {
         configuration=${BASH_REMATCH[1]}
         has_current_release "$configuration" || pack_release "$configuration"
     fi
+    if [[ $builds == *previous* ]] && ((EUID == 0)); then build_previous_release; fi
 }
 
 print_needs() { say "${part_needs//,/$'\n'}"; }
 
 # Prints the builds of a part as CONFIGURATION:TARGETS, where TARGETS is a value of CARAMELO_TARGETS in Package.swift.
-# The Swift tests themselves are always a debug build. artifacts:CONFIGURATION stands for the files of a release.
+# The Swift tests themselves are always a debug build. artifacts:CONFIGURATION stands for the files of a release, and
+# `previous` for those of the previous release.
 print_builds() {
     if part_has modules; then say debug:edit && return; fi
     # Another cluster runs the image in CARAMELO_IMAGE.
     if [[ -n $kubeconfig ]] && part_has kubernetes; then return; fi
     if part_has artifacts; then say "artifacts:$part_programs"; fi
+    if part_has previous; then say previous; fi
     if part_has broken; then say debug:all; fi
     if part_has tests; then say debug:usual; fi
     if part_has bench; then say "$part_programs:bench"; fi

@@ -90,7 +90,7 @@ tests_in() {
 # After a timeout it prints the unfinished tests, the running programs, and what each thread waits for.
 swift_test() {
     local status=0 limit=40m events=$CARAMELO_TEST_FOLDER/events.jsonl tests unfinished
-    if [[ -n $all || $part_tier == release ]]; then limit=90m; fi
+    if [[ $part_tier == @(release|long) ]]; then limit=90m; fi
     "${SWIFT_TESTS[@]}" --event-stream-output-path "$events" --event-stream-version 0 "$@" &
     tests=$!
     if ! timeout "$limit" tail --pid="$tests" -s 0.1 -f /dev/null; then

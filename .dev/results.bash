@@ -4,7 +4,7 @@
 # WHY" if this machine can't run it.
 
 readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/test-logs
-# The parts whose latest run on a commit has passed without a skip, for --resume.
+# The parts whose latest run with the same inputs has passed without a skip, for --resume.
 readonly passed_parts=$local/passed-parts
 readonly LEFT_OUT='^(skipped|unsupported): '
 tested_commit=''
@@ -13,6 +13,18 @@ tested_commit=''
 clean_commit() {
     local changes
     if changes=$(git status --porcelain 2>/dev/null) && [[ -z $changes ]]; then git rev-parse HEAD; fi
+}
+
+# Prints what the result of the current part depends on. Of the manual, that is only the headings and the code blocks,
+# which tests execute, unless the part has the need `manual`.
+part_inputs() {
+    say "$part_title" "$part_programs" "${CARAMELO_SERVERS_RELEASE:-}" "${CARAMELO_UPDATE_FROM:-}"
+    if part_has kubernetes; then say "$kubeconfig" "${CARAMELO_IMAGE:-}" "${CARAMELO_PREVIOUS_IMAGE:-}"; fi
+    if [[ -e Package.resolved ]]; then cat Package.resolved; fi
+    if part_has manual; then git ls-files --stage && return; fi
+    git ls-files --stage ':!docs' ':!*.md'
+    # shellcheck disable=SC2016 # awk reads it.
+    git ls-files -z 'docs/*.md' | xargs -0 -r awk '/^ *```/ { is_code = !is_code } is_code || /^#/ { print FILENAME, $0 }'
 }
 
 start_results() {
@@ -29,10 +41,11 @@ run_part() {
     local name="$part_group: $part_title" log=$CARAMELO_TEST_FOLDER/part.log start=$SECONDS status=0 record
     local -x CARAMELO_CONFIGURATION=${part_programs/none/debug}
     local -x CARAMELO_TEST_BINARIES=$root/.build/$CARAMELO_CONFIGURATION
-    record="$tested_commit $name $part_programs ${CARAMELO_SERVERS_RELEASE:-} ${CARAMELO_UPDATE_FROM:-} $all"
-    record=$passed_parts/$(sha256sum <<<"$record" | cut -c 1-32)
-    if [[ -n $resume && -e $record ]]; then step "$name (has passed on this commit)" && return; fi
-    rm -f "$record"
+    if [[ -n $tested_commit ]]; then
+        record=$passed_parts/$(part_inputs | sha256sum | cut -c 1-32)
+        if [[ -n $resume && -e $record ]]; then step "$name (has passed with this code)" && return; fi
+        rm -f "$record"
+    fi
     step "$name"
     if part_has root && ((EUID != 0)); then set -- say "unsupported: $name: needs root"; fi
     run logged "$log" "$@" || status=$?
@@ -73,7 +86,7 @@ count_tests() {
 sum_up() {
     local verdict="The tests passed" status=0 colour=$green
     if [[ -s $skips ]]; then verdict+=", but some were left out"; fi
-    if { [[ -s $skips ]] && is_named release; } ||
+    if { [[ -s $skips ]] && is_strict; } ||
         { [[ -n $no_skips ]] && grep -qE '^(skipped|not run): ' "$skips"; }; then
         verdict="The tests failed, because some were skipped" status=1
     fi
@@ -81,6 +94,6 @@ sum_up() {
     if ((status)); then colour=$red; fi
     cat "$failures"
     sort -u "$skips"
-    step "$colour$verdict$plain: ${names[*]:-${TIERS[*]}}"
+    step "$colour$verdict$plain: ${names[*]}"
     return "$status"
 }

@@ -8,6 +8,9 @@ readonly SHORT_CHAOS=(
 
 this_debian() { (. /etc/os-release && echo "$VERSION_CODENAME"); }
 
+# Prints the supported releases of Debian that are later than this machine's.
+later_debians() { say "${DEBIAN_RELEASES#*"$(this_debian)"}"; }
+
 # Fails, with the reason, if the programs were built on a later release of Debian than $1.
 runs_on() {
     if [[ ${DEBIAN_RELEASES%"$1"*}$1 == *"$(this_debian)"* ]]; then return; fi
@@ -15,7 +18,7 @@ runs_on() {
     return 1
 }
 
-# Installs the files of the release in an empty system of Debian release $1.
+# Runs a script of Tests/Checks/Package in an empty system: test_package DEBIAN-RELEASE SCRIPT [ARGUMENT]
 test_package() {
     # Not in memory: a root folder needs devices and programs.
     local debian=$local/debian status=0 valid=true
@@ -24,7 +27,7 @@ test_package() {
     # A machine that uses a snapshot of Debian accepts expired lists of packages, and so must the new system.
     eval "$(apt-config shell valid Acquire::Check-Valid-Until)"
     mmdebstrap --variant=apt --aptopt="Acquire::Check-Valid-Until $valid" "$1" "$debian" &&
-        Tests/Checks/Package/check "$debian" "$release_files" || status=1
+        "Tests/Checks/Package/$2" "$debian" "$release_files" "${@:3}" || status=1
     rm -rf --one-file-system "$debian"
     return "$status"
 }

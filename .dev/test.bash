@@ -1,13 +1,13 @@
 # `./dev test`: selects parts of the table in tiers.bash, builds, runs the parts one after the other, and sums up.
 
-readonly TIERS=(edit ci release)
+readonly TIERS=(edit ci release long)
 
 test_command() {
     local folder=$local/test names=() filters=() all='' list='' no_skips='' verbose='' debug='' resume='' kubeconfig=''
     read_test_options "$@"
     if [[ -n $list ]]; then for_each_part print_part && return; fi
-    if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; else export CARAMELO_SMALL_BROKER=1; fi
-    export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder
+    if is_strict && ((EUID == 0)); then export CARAMELO_SERVERS_RELEASE=${CARAMELO_SERVERS_RELEASE:-forky}; fi
+    export CARAMELO_SMALL_BROKER=1 CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder
 
     use_memory "$folder"
     take_folder "$folder"
@@ -50,16 +50,22 @@ read_test_options() {
     if ((${#filters[@]})); then
         ((${#names[@]} == 0)) || wrong_usage "--filter chooses among all Swift tests: leave the tier or group out"
         names=(filtered) verbose=1
-    elif ((${#names[@]} == 0)); then
-        [[ -n $all$list ]] || names=(edit)
-    elif is_named release && [[ -n $debug ]]; then
-        wrong_usage "the release tier tests release builds: leave --debug out"
+    elif [[ -n $all ]]; then
+        names+=(edit ci release)
+    elif ((${#names[@]} == 0)) && [[ -z $list ]]; then
+        names=(edit)
+    fi
+    if is_strict && [[ -n $debug ]]; then
+        wrong_usage "the release tier and the long searches test release builds: leave --debug out"
     fi
     [[ -n $(for_each_part print_part) ]] || wrong_usage "that tier has no part of that group; see ./dev test --list"
 }
 
 # Succeeds if the tier or group $1 is selected.
 is_named() { [[ " ${names[*]} " == *" $1 "* ]]; }
+
+# Succeeds if the run is a condition of a release: it tests release builds with the newest servers, and a skip fails it.
+is_strict() { is_named release || is_named long; }
 
 # Calls function $1 for each selected part, with the part's command as arguments, and its columns as variables.
 # Tiers and groups restrict each other. Without names, all parts are selected.
@@ -68,6 +74,8 @@ for_each_part() {
     for name in "${names[@]}"; do
         if [[ " ${TIERS[*]} " == *" $name "* ]]; then has_tier=1; else has_group=1; fi
     done
+    # Scripts select the long searches of a group with `release GROUP` too.
+    if [[ -n $has_group ]] && is_named release; then local names=("${names[@]}" long); fi
     if ((${#filters[@]})); then
         part ci filtered debug tests,integration,power,pika "${filters[*]}" with_servers swift_tests "${filters[@]}"
     else

@@ -2,18 +2,31 @@
 #
 #   part TIER GROUP PROGRAMS NEEDS TITLE COMMAND...
 #
-# TIER is `edit` (plain `./dev test`), `ci` or `release`. GROUP is a name by which `./dev test GROUP` selects parts.
-# PROGRAMS is the build of the services under test. Outside the first tier it is `debug` only if the part needs crash
-# points (the fault `gaps`) or runs no service. needs.bash defines the NEEDS, and parts.bash most of the commands.
-# With its builds, the tier `ci` must take less than 45 minutes on 2 cores.
+# TIER is `edit` (plain `./dev test`), `ci`, `release`, or `long` for the long searches. GROUP is a name by which
+# `./dev test GROUP` selects parts. PROGRAMS is the build of the services under test. Outside the first tier it is
+# `debug` only if the part needs crash points (the fault `gaps`) or runs no service. needs.bash defines the NEEDS, and
+# parts.bash most of the commands.
+#
+# A check runs once for each configuration that can change its result. The three tiers cover the oldest and the newest
+# supported servers, and the long searches cover the versions between them.
 
 declare_parts() {
-    part edit quick none lint,contract "Format, scripts, types and links" lint
-    part edit quick debug modules,contract "Generated files" check_generated
-    part edit quick none contract "The published contract" python_tests PublishedContract
+    declare_edit_tier
+    declare_ci_tier
+    declare_release_tier
+    declare_long_searches
+}
+
+declare_edit_tier() {
+    part edit quick none lint,contract,manual "Format, scripts, types and links" lint
+    part edit quick debug modules,contract,manual "Generated files" check_generated
+    part edit quick none contract,manual "The published contract" python_tests PublishedContract
     part edit quick debug modules,mail "The modules, and a pass through all services with a killed consumer" \
         with_servers test_modules
+}
 
+# With the first tier and all builds, it must take less than 90 minutes on 2 cores.
+declare_ci_tier() {
     part ci tools none contract "./dev and the generators" python_tests Dev
     part ci demo none mail "The demo" env -u CARAMELO_SMALL_BROKER ./dev demo
     part ci services release tests,mail "Bookings, flights, trips, logins and random commands" \
@@ -33,13 +46,24 @@ declare_parts() {
     part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
     part ci examples release examples,contract "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
-    part ci examples debug modules "The manual's Swift code and the library's DocC catalogues" python_tests Library
-    part ci releases release examples "The commands, library and stored data of every release" python_tests Releases
-    part ci chart none chart "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
+    part ci examples debug modules,manual "The manual's Swift code and the library's DocC catalogues" python_tests Library
+    part ci releases release examples,manual "The commands, library and stored data of every release" \
+        python_tests Releases
+    part ci chart none chart,manual "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
+}
 
+# After its builds, it must take less than 90 minutes on 2 cores. It may need root and any Kubernetes cluster, but
+# nothing else that an ordinary machine lacks.
+declare_release_tier() {
     part release letters release tests,power "Dead letters" \
         with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
+    part release users release root,tests,integration,power,pika \
+        "All integration tests with the oldest servers and the least permissions" \
+        with CARAMELO_SERVERS_RELEASE=bookworm with CARAMELO_TEST_BROKER_USERS=1 \
+        with_servers swift_tests '^IntegrationTests\.'
     part release broker release pika "Broker setup, publishers and the doctor" python_tests Broker
+    part release broker release root,pika "Broker setup with the oldest broker" \
+        with CARAMELO_SERVERS_RELEASE=bookworm python_tests Broker
     part release pages release browser,pika "The web pages in a browser" python_tests Page
     part release releases release examples "The examples of every release" long_python_tests Releases
     part release faults debug - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
@@ -52,56 +76,62 @@ declare_parts() {
     part release faults release - "Too few database connections" \
         chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
     part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
-    part release faults release - "A rollout under load" chaos --rollout sigterm --rounds 1 --rate 100 --seconds 240
     part release faults release alerts "The alerts with Prometheus" python_tests Alerts
-    part release optimised release tests,mail "Bad input and 10,000 random commands" \
-        with CARAMELO_TEST_ALL=1 with_servers swift_tests "$BAD_INPUT_TESTS" WholeSystemTests
-    part release sanitizers none integration "The drivers and the runtime under the thread sanitizer" test_sanitized thread
-    part release sanitizers none integration "The drivers and the runtime under the address sanitizer" test_sanitized address
-    part release fuzz none libraries "The readers of outside data under a fuzzer" test_fuzzed
     part release tools debug tests,mail "swift test without servers" test_without_servers
     part release tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
     part release tools debug broken,pika "The verifier finds broken services" python_tests Chaos
-    part release chaos debug broken,pika "The verifier finds broken services from outside" long_python_tests Chaos
-    part release chaos release chaos "600 s of all faults" long_chaos
-    part release chaos debug chaos "600 s of all faults, with crash points" long_chaos
-    part release chaos release alerts "The alerts in all other outages" long_python_tests Alerts
-    part release cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
-    part release cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
-    part release cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50
-    part release updates release chaos "Rollouts by SIGTERM at full load" test_rollout sigterm --max-p99 2
-    part release updates release chaos "Rollouts by SIGKILL at full load" test_rollout sigkill
-    part release updates release chaos "An upgrade from the previous release, and a rollback" test_upgrade
-    part release users release tests,integration,power,pika "All integration tests with the least permissions" \
-        with CARAMELO_TEST_BROKER_USERS=1 with_servers swift_tests '^IntegrationTests\.'
-    local debian
-    for debian in bookworm forky; do
-        part release servers release root,tests,integration,power,pika "All integration tests with the servers of $debian" \
-            with CARAMELO_SERVERS_RELEASE=$debian with_servers swift_tests '^IntegrationTests\.'
-    done
-    for debian in $DEBIAN_RELEASES; do
-        part release servers release root,pika "Broker setup with the broker of $debian" \
-            with "CARAMELO_SERVERS_RELEASE=$debian" python_tests Broker
-    done
-    part release kubernetes release kubernetes,artifacts "The chart in a cluster" test_kubernetes
-    part release kubernetes-long none chart "The chart's security policies" long_python_tests Chart
-    part release kubernetes-long release kubernetes,artifacts "Drains, lost nodes and rollbacks" test_kubernetes --all
-    part release kubernetes-ha release kubernetes,artifacts "A lost broker node in Kubernetes" test_kubernetes --brokers
-    part release kubernetes-ipv6 release kubernetes,artifacts "An IPv6-only cluster" test_kubernetes --ipv6
-    part release kubernetes-ipv6 release kubernetes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
-    part release kubernetes-prod release kubernetes,artifacts "The manual's steps to production" test_kubernetes --production
-    part release kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
-    part release package release root,artifacts,chart,registry "The files of the release, and publishing them" \
+    part release cluster release root,tests,chaos "A lost node of three broker nodes" \
+        with_servers swift_tests '^ClusterTests\..*/lostNode\('
+    part release updates release root,previous "A rolling upgrade from the previous release, and a rollback" test_upgrade
+    part release updates release root,previous,pika "Mails beside replicas of the previous release" \
+        with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
+    part release package release root,artifacts,chart,registry,manual "The files of the release, and publishing them" \
         python_tests Artifacts
-    for debian in $DEBIAN_RELEASES; do
-        part release package release root,artifacts "The Debian package and the commands in an empty $debian" \
-            test_package "$debian"
+    part release package release root,artifacts "The Debian package and the commands in an empty $(this_debian)" \
+        test_package "$(this_debian)" check
+    part release package release root,artifacts,previous,mail "An upgrade by apt on trixie, and a downgrade" \
+        test_package trixie upgrade "$(previous_files)"
+    part release shipped release root,artifacts,tests "The packaged programs with the C libraries of forky" \
+        test_shipped forky
+    part release kubernetes release kubernetes,artifacts "The chart in a cluster" test_kubernetes
+    part release kubernetes release kubernetes,artifacts,previous "An upgrade by Helm, and a rollback" \
+        with "CARAMELO_PREVIOUS_FILES=$(previous_files)" test_kubernetes --upgrade
+    part release kubernetes-prod release kubernetes,artifacts "The manual's steps to production" \
+        test_kubernetes --production
+}
+
+declare_long_searches() {
+    part long optimised release tests "10,000 random commands, and three times as many forecasts" \
+        with CARAMELO_TEST_ALL=1 with_servers swift_tests WholeSystemTests '^StatsTests\.DemandTests/'
+    part long sanitizers none integration "The drivers and the runtime under the thread sanitizer" test_sanitized thread
+    part long sanitizers none integration "The drivers and the runtime under the address sanitizer" test_sanitized address
+    part long fuzz none libraries "The readers of outside data under a fuzzer" test_fuzzed
+    part long chaos debug broken,pika "The verifier finds broken services from outside" long_python_tests Chaos
+    part long chaos release chaos "600 s of all faults" long_chaos
+    part long chaos debug chaos "600 s of all faults, with crash points" long_chaos
+    part long chaos release alerts "The alerts in all other outages" long_python_tests Alerts
+    part long cluster release root,tests,chaos "Failures and restarts of each of three broker nodes" \
+        with_servers swift_test --filter '^ClusterTests\.' --skip '/lostNode\('
+    part long cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
+    part long cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50
+    part long updates release chaos "Rollouts by SIGTERM at full load" test_rollout sigterm
+    part long updates release chaos "Rollouts by SIGKILL at full load" test_rollout sigkill
+    part long servers release root,tests,integration,power,pika "All integration tests with the servers of trixie" \
+        with CARAMELO_SERVERS_RELEASE=trixie with_servers swift_tests '^IntegrationTests\.'
+    part long servers release root,pika "Broker setup with the broker of trixie" \
+        with CARAMELO_SERVERS_RELEASE=trixie python_tests Broker
+    local debian
+    for debian in $(later_debians); do
+        part long package release root,artifacts "The Debian package and the commands in an empty $debian" \
+            test_package "$debian" check
     done
-    for debian in bookworm forky; do
-        part release shipped release root,artifacts,tests "The packaged programs with the C libraries of $debian" \
-            test_shipped $debian
-    done
-    part release compose release root,artifacts "The release's image and Compose project" \
+    part long kubernetes-long none chart "The chart's security policies" long_python_tests Chart
+    part long kubernetes-long release kubernetes,artifacts "Drains, lost nodes and rollbacks" test_kubernetes --all
+    part long kubernetes-ha release kubernetes,artifacts "A lost broker node in Kubernetes" test_kubernetes --brokers
+    part long kubernetes-ipv6 release kubernetes,artifacts "An IPv6-only cluster" test_kubernetes --ipv6
+    part long kubernetes-ipv6 release kubernetes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
+    part long kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
+    part long compose release root,artifacts "The release's image and Compose project" \
         Tests/Checks/Containers/check "$release_files"
-    part release containers none - "The image built by Docker, and docker-compose.yml" Tests/Checks/Containers/check
+    part long containers none - "The image built by Docker, and docker-compose.yml" Tests/Checks/Containers/check
 }

@@ -7,33 +7,38 @@ test_rollout() {
 }
 
 test_upgrade() {
-    local rate version commit releases=Tests/Checks/Releases/releases.txt
+    local rate
     rate=$(sustainable_rate 1000) || return
     # The previous release gets less, because the rate was measured with this version.
     rate=$(((rate + 2) / 3))
-    version=${CARAMELO_UPDATE_FROM:-$(awk 'END { print $1 }' "$releases")}
-    commit=$(awk -v version="$version" '$1 "" == version { print $2 }' "$releases")
-    commit=$(git rev-parse --quiet --verify "${commit:-$version}^{commit}") ||
-        die "there is no commit $version here; CARAMELO_UPDATE_FROM names a release or a commit"
-    build_version "$commit" || return
     # Three rounds end with this version, because the earlier one may not know all queues.
-    chaos --rate "$rate" --seconds 600 --rollout sigterm --rounds 3 --from "$local/versions/$commit"
+    chaos --rate "$rate" --seconds 600 --rollout sigterm --rounds 3 --from "$(previous_programs)"
 }
 
-# Builds the services of commit $1 in the worktree .local/before, and keeps them in .local/versions/$1 for the next time.
-build_version() {
-    local kept=$local/versions/$1 service
-    git log -1 --format='  %h %s' "$1"
-    if [[ -d $kept ]]; then return; fi
+# Prints the commit of the release from which the upgrades start. CARAMELO_UPDATE_FROM names another release or commit.
+previous_commit() {
+    awk -v wanted="${CARAMELO_UPDATE_FROM:-}" 'wanted == "" || $1 "" == wanted { commit = $2 }
+        END { print commit ? commit : wanted }' Tests/Checks/Releases/releases.txt
+}
+
+# Prints the folder with the files of that release. Its name is a hash, because the name of a branch can move.
+previous_files() { say "$local/previous/$(git rev-parse --quiet --verify "$(previous_commit)^{commit}" 2>/dev/null)"; }
+
+previous_programs() { say "$(previous_files)/unpacked/usr/libexec/caramelo"; }
+
+# Builds the files of the previous release in the worktree .local/before, with that release's own ./dev.
+build_previous_release() {
+    local commit files worktree=$local/before
+    commit=$(git rev-parse --quiet --verify "$(previous_commit)^{commit}") ||
+        die "Git lacks the previous release, $(previous_commit): run git fetch --unshallow"
+    files=$(previous_files)
+    if [[ -d $files ]]; then return; fi
+    step "Building the previous release: $(git log -1 --format='%h %s' "$commit")"
     git worktree prune
-    if [[ ! -e $local/before/.git ]]; then git worktree add --quiet --detach "$local/before" || return; fi
-    git -C "$local/before" checkout --quiet --detach "$1" || return
-    mkdir -p "$kept.partial"
-    for service in "${SERVICES[@]}"; do
-        # That version may not have it yet.
-        grep -q "\"$service\"" "$local/before/Package.swift" || continue
-        compile -c release --package-path "$local/before" --product "$service"
-        cp "$local/before/.build/release/$service" "$kept.partial" || return
-    done
-    mv "$kept.partial" "$kept"
+    [[ -e $worktree/.git ]] || git worktree add --quiet --detach "$worktree"
+    git -C "$worktree" checkout --quiet --detach "$commit"
+    run "$worktree/dev" release
+    dpkg-deb --extract "$worktree"/.local/release/*.deb "$worktree/.local/release/unpacked"
+    mkdir -p "${files%/*}"
+    mv "$worktree/.local/release" "$files"
 }

@@ -12,7 +12,7 @@ permissions:
 jobs:
   release:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     permissions:
       contents: write
       packages: write
@@ -30,6 +30,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The upgrade by apt starts from the previous release's commit.
+          fetch-depth: 0
       - run: ./dev release
       - run: ./dev test release package
       - run: ./dev publish "$GITHUB_REF_NAME" "ghcr.io/$GITHUB_REPOSITORY"

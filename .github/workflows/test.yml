@@ -1,6 +1,6 @@
-# Each push runs the first two tiers of `./dev test` in one job, which builds once. The release tier runs at night or on
+# Each push runs the first two tiers of `./dev test` in one job, which builds once. The long searches run weekly or on
 # request, with one job for each group. The Kubernetes checks run in kind, because their own cluster needs cgroups v1.
-# The group `compose` is left out, because it needs Swift and a Docker Engine on one machine.
+# Two groups are left out: `kubernetes-ha` needs that cluster, and `compose` needs Swift and Docker on one machine.
 name: Test
 
 on:
@@ -8,7 +8,7 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: "17 7 * * *"
+    - cron: "17 7 * * 1"
   workflow_dispatch:
 
 permissions:
@@ -29,7 +29,7 @@ jobs:
         run: |
           names=ci
           if [[ $GITHUB_EVENT_NAME == schedule || $GITHUB_EVENT_NAME == workflow_dispatch ]]; then
-            names+=" $(./dev test release --list | awk '$1 !~ /^(kubernetes|compose)/ && !seen[$1]++ { print $1 }' | xargs)"
+            names+=" $(./dev test long --list | awk '$1 !~ /^(kubernetes|compose)/ && !seen[$1]++ { print $1 }' | xargs)"
           fi
           echo "names=$(jq -cR 'split(" ")' <<<"$names")" >>"$GITHUB_OUTPUT"
 
@@ -53,14 +53,13 @@ jobs:
           # The checks of the releases read their commits.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      # The jobs of the release tier use the build that the latest push has saved.
+      # The long searches use the build that the latest push has saved. Package.resolved is not cached, so that the
+      # tests use the same versions of the Swift packages as a release: the committed versions, or else the newest.
       - if: matrix.group != 'containers'
         id: cache
         uses: actions/cache/restore@v4
         with:
-          path: |
-            .build
-            Package.resolved
+          path: .build
           key: swift-6.3-${{ hashFiles('Package.swift') }}-${{ github.sha }}
           restore-keys: swift-6.3-${{ hashFiles('Package.swift') }}-
       - if: matrix.group == 'ci'
@@ -72,16 +71,12 @@ jobs:
       - if: matrix.group == 'ci' && github.event_name == 'push'
         uses: actions/cache/save@v4
         with:
-          path: |
-            .build
-            Package.resolved
+          path: .build
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - if: matrix.group != 'ci'
         env:
           GROUP: ${{ matrix.group }}
-          # With the newest servers, as .ci/run; Compose has its own.
-          SERVERS: ${{ matrix.group != 'containers' && '--servers=forky' || '' }}
-        run: ./dev test release ${SERVERS:+"$SERVERS"} "$GROUP"
+        run: ./dev test long "$GROUP"
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -89,33 +84,36 @@ jobs:
           path: .local/*-logs
           include-hidden-files: true
 
-  oldest-swift:
-    runs-on: ubuntu-24.04
+  # The oldest supported Swift, on Ubuntu and arm64.
+  other-platform:
+    runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     container:
-      image: swift:6.2-bookworm
+      image: swift:6.2-noble
       options: --init
     steps:
       - uses: actions/checkout@v5
       - uses: actions/cache@v4
         with:
-          path: |
-            .build
-            Package.resolved
+          path: .build
           key: swift-6.2-${{ hashFiles('Package.swift') }}
       - run: ./dev demo
       # Compiles all programs and tests. Lint is left out, because the formatter's rules depend on its version.
       - run: ./dev test --filter '^(Contract|Runtime|Smoke)Tests\.'
 
   kubernetes:
-    name: kubernetes ${{ matrix.option }}
+    name: kubernetes ${{ matrix.option || matrix.family }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        option: [--all, --production, --keda]
+        include:
+          - { option: --all, family: ipv4 }
+          - { option: --keda, family: ipv4 }
+          - { option: "", family: ipv6 }
+          - { option: "", family: dual }
     env:
       CARAMELO_IMAGE: caramelo:check
     steps:
@@ -126,11 +124,17 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y python3-pika
       - run: docker build -f Services/Dockerfile -t "$CARAMELO_IMAGE" .
       - uses: azure/setup-helm@v4
+      - env:
+          FAMILY: ${{ matrix.family }}
+        run: |
+          echo "{kind: Cluster, apiVersion: kind.x-k8s.io/v1alpha4, networking: {ipFamily: $FAMILY}}" >"$RUNNER_TEMP/kind.yaml"
       - uses: helm/kind-action@v1
         with:
+          config: ${{ runner.temp }}/kind.yaml
           cluster_name: kind
       - run: kind load docker-image "$CARAMELO_IMAGE"
-      - run: helm install keda keda --repo https://kedacore.github.io/charts -n keda --create-namespace --wait
+      - if: matrix.option == '--keda'
+        run: helm install keda keda --repo https://kedacore.github.io/charts -n keda --create-namespace --wait
       - env:
           OPTION: ${{ matrix.option }}
-        run: KUBECONFIG=$HOME/.kube/config Tests/Checks/Kubernetes/check "$OPTION"
+        run: KUBECONFIG=$HOME/.kube/config Tests/Checks/Kubernetes/check ${OPTION:+"$OPTION"}

@@ -13,9 +13,12 @@ declare_parts() {
     part edit quick debug - Passing noted echo "a detail"
     part ci pages release - Skipping noted say done "skipped: a page: no browser"
     part ci faults release - Crashing noted bash -c '[[ -e fixed.log ]] || kill -KILL $$'
-    part release faults release - Long noted printenv CARAMELO_TEST_BINARIES
+    part release faults release - Thorough noted printenv CARAMELO_TEST_BINARIES
     part release chart none - Partial noted say done "unsupported: a cluster: no root"
     part release kubernetes none - Impossible noted say "unsupported: a cluster: no root"
+    part long fuzz none - Searching noted true
+    part long keda none - Lacking noted say "unsupported: KEDA: not installed"
+    part edit links none manual Reading noted true
 }
 """
 
@@ -24,7 +27,7 @@ def commit(checkout):
     output_of("git", "init", cwd=checkout)
     output_of("git", "add", ".", cwd=checkout)
     output_of("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false",
-              "commit", "--message=Test", cwd=checkout)
+              "commit", "--allow-empty", "--message=Test", cwd=checkout)
 
 
 @pytest.fixture
@@ -40,16 +43,22 @@ def dev_test(checkout):
 
 
 @pytest.mark.parametrize("arguments, status, parts, summary", [
-    ("", 0, "Passing", "The tests passed"),
+    ("", 0, "Passing Reading", "The tests passed"),
     ("pages quick", 0, "Passing Skipping", "skipped: a page: no browser"),
     ("pages --no-skips", 1, "Skipping", "because some were skipped"),
     ("chart --no-skips", 0, "Partial", "some were left out"),
     ("kubernetes --no-skips", 1, "Impossible", "not run: kubernetes"),
-    ("faults", 1, "Crashing Long", "failed: faults: Crashing"),
+    ("faults", 1, "Crashing Thorough", "failed: faults: Crashing"),
     ("ci", 1, "Skipping Crashing", "The tests failed"),
-    ("release faults", 0, "Long", "The tests passed"),
+    ("release faults", 0, "Thorough", "The tests passed"),
     ("release chart", 1, "Partial", "unsupported: a cluster: no root"),
-    ("--all", 1, "Passing Skipping Crashing Long Partial Impossible", "The tests failed"),
+    ("--all", 1, "Passing Skipping Crashing Thorough Partial Impossible Reading", "The tests failed"),
+    ("--all chart", 1, "Partial", "because some were skipped"),
+    ("--all --debug", 2, "", "leave --debug out"),
+    ("release", 1, "Thorough Partial Impossible", "because some were skipped"),
+    ("long", 1, "Searching Lacking", "because some were skipped"),
+    ("fuzz", 0, "Searching", "The tests passed"),
+    ("release fuzz", 0, "Searching", "The tests passed"),
     ("leters", 2, "", "there is no tier or group leters"),
     ("ci kubernetes", 2, "", "has no part"),
     ("release --debug", 2, "", "leave --debug out"),
@@ -78,16 +87,33 @@ def test_resume_repeats_only_failed_and_skipped_parts(dev_test, checkout):
     assert dev_test("faults chart --resume")[2] == "Crashing Partial"
     assert dev_test("faults chart --resume")[2] == "Partial"
     (checkout / "fixed.log").unlink()
-    assert dev_test("faults")[2] == "Crashing Long"
+    assert dev_test("faults")[2] == "Crashing Thorough"
     assert dev_test("faults --resume")[2] == "Crashing"
 
 
 def test_resume_ignores_results_of_other_files_and_builds(dev_test, checkout):
     commit(checkout)
     dev_test("faults --debug")
-    assert dev_test("release faults --resume")[2] == "Long"
+    assert dev_test("faults --resume")[2] == "Crashing Thorough"
+    dev_test("release faults")
     (checkout / "change").touch()
     assert "uncommitted changes" in dev_test("release faults --resume")[1]
     dev_test("release faults")
     commit(checkout)
-    assert dev_test("release faults --resume")[2] == "Long"
+    assert dev_test("release faults --resume")[2] == "Thorough"
+
+
+@pytest.mark.parametrize("path, text, repeated", [
+    ("docs/page.md", "# Title\n\nA corrected sentence.\n\n```sh\ntrue\n```\n", "Reading"),
+    ("README.md", "A new sentence.\n", "Reading"),
+    ("docs/page.md", "# Title\n\nA sentence.\n\n```sh\nfalse\n```\n", "Passing Reading"),
+    ("Package.resolved", "other versions", "Passing Reading"),
+])
+def test_resume_after_a_commit_repeats_only_the_affected_parts(dev_test, checkout, path, text, repeated):
+    (checkout / "docs").mkdir()
+    (checkout / "docs/page.md").write_text("# Title\n\nA sentence.\n\n```sh\ntrue\n```\n")
+    commit(checkout)
+    dev_test("")
+    (checkout / path).write_text(text)
+    commit(checkout)
+    assert dev_test("--resume")[2] == repeated

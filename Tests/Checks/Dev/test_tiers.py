@@ -7,7 +7,7 @@ from harness import ROOT, output_of
 DECLARATIONS = "".join((ROOT / ".dev" / name).read_text() for name in ("tiers.bash", "parts.bash", "lint.bash"))
 RELEASED_GROUPS = """quick demo services letters statistics faults examples broker pages releases chart kubernetes tools
     optimised chaos cluster updates users servers kubernetes-long kubernetes-ha kubernetes-ipv6 kubernetes-prod package shipped
-    containers""".split()
+    containers compose sanitizers fuzz kubernetes-keda""".split()
 
 
 def test_released_group_names_still_select_parts():
