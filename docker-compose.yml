@@ -12,7 +12,7 @@
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
 x-service: &service
-  image: ${CARAMELO_IMAGE:-caramelo:1.0.0}
+  image: ${CARAMELO_IMAGE:-caramelo:1.1.0}
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

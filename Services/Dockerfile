@@ -15,8 +15,7 @@ RUN apt-get update \
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/source/.build,sharing=locked \
-    CARAMELO_TARGETS=products swift build --build-system native -c release -debug-info-format none \
-    && Shared/Packaging/stage .build/release /stage
+    Shared/Packaging/compile && Shared/Packaging/stage .build/release /stage
 
 # ./dev release replaces this stage with the programs that it has compiled, so that Swift's image is not needed.
 FROM scratch AS stage
@@ -32,7 +31,7 @@ RUN apt-get update \
 COPY --from=stage /lib/ /usr/local/lib/
 COPY --from=stage /bin/ /usr/local/bin/
 COPY --from=stage /copyright /usr/share/doc/caramelo/
-ARG VERSION=1.0.0
+ARG VERSION=1.1.0
 RUN --mount=type=bind,from=stage,target=/stage \
     mkdir /usr/share/caramelo && sh /stage/sbom "$VERSION" /stage > /usr/share/caramelo/sbom.cdx.json
 ARG REVISION=unknown

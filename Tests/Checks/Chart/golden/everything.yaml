@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -158,8 +158,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -181,8 +181,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -222,8 +222,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -263,8 +263,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -304,8 +304,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -345,8 +345,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -363,8 +363,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -383,8 +383,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -406,8 +406,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -421,8 +421,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -596,8 +596,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -625,8 +625,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -640,8 +640,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -829,8 +829,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -910,8 +910,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -926,8 +926,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.0.0
-            app.kubernetes.io/version: 1.0.0
+            helm.sh/chart: caramelo-1.1.0
+            app.kubernetes.io/version: 1.1.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1023,8 +1023,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1038,8 +1038,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-1.0.0
-        app.kubernetes.io/version: 1.0.0
+        helm.sh/chart: caramelo-1.1.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1052,8 +1052,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.0.0
-            app.kubernetes.io/version: 1.0.0
+            helm.sh/chart: caramelo-1.1.0
+            app.kubernetes.io/version: 1.1.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1149,8 +1149,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1192,8 +1192,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.0.0
-    helm.sh/chart: caramelo-1.0.0
+    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.1.0
     release: prometheus
 spec:
   groups:
@@ -1228,8 +1228,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.0.0
-    helm.sh/chart: caramelo-1.0.0
+    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.1.0
     release: prometheus
 spec:
   selector:
@@ -1266,8 +1266,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.0.0
-    helm.sh/chart: caramelo-1.0.0
+    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.1.0
     release: prometheus
 spec:
   groups:
@@ -1587,8 +1587,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.0.0
-    helm.sh/chart: caramelo-1.0.0
+    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.1.0
     release: prometheus
 spec:
   selector:
@@ -1616,8 +1616,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1668,8 +1668,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1732,8 +1732,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1782,8 +1782,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1838,8 +1838,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1893,8 +1893,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1943,8 +1943,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2000,8 +2000,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2033,8 +2033,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2127,8 +2127,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2165,8 +2165,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2188,8 +2188,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2221,8 +2221,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2244,8 +2244,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2274,8 +2274,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2302,8 +2302,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2418,8 +2418,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2443,7 +2443,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2609,8 +2609,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2624,8 +2624,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2646,8 +2646,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2671,7 +2671,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2823,8 +2823,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2838,8 +2838,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2860,8 +2860,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2885,7 +2885,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3044,8 +3044,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3059,8 +3059,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3081,8 +3081,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3105,7 +3105,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3271,8 +3271,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3286,8 +3286,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3308,8 +3308,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3333,7 +3333,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3497,8 +3497,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3512,8 +3512,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3534,8 +3534,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3559,7 +3559,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3716,8 +3716,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3731,8 +3731,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3753,8 +3753,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3778,7 +3778,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.0.0
+        app.kubernetes.io/version: 1.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -4011,8 +4011,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4026,8 +4026,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.0.0
-    app.kubernetes.io/version: 1.0.0
+    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
