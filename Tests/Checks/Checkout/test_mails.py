@@ -17,16 +17,20 @@ from .mailboxes import Mailboxes
 from .shop import Shop, request
 
 FAMILIES = 90
+PREVIOUS_BINARIES = os.environ.get("CARAMELO_TEST_PREVIOUS_BINARIES")
+# Part of the request ids, whose order decides which booking is a trip's first. A notifier of 1.0 omits the trip's mail
+# if that booking is cancelled early (docs/upgrading.md), so beside 1.0 the homeward bookings come last.
+HOMEWARD = "return" if PREVIOUS_BINARIES else "back"
 SERVICES = ["booking-intake", "pricing", "notifier"]
 
 
 class Replicas:
     """Two replicas of each service."""
 
-    def __init__(self, installation, mailboxes, previous):
+    def __init__(self, installation, mailboxes):
         self.installation, self.kills = installation, 0
         self.settings = {"SMTP_URL": mailboxes.url, "MAIL_FROM": "bookings@example.com"}
-        self.folders = [installation.binaries, Path(previous or installation.binaries)]
+        self.folders = [installation.binaries, Path(PREVIOUS_BINARIES or installation.binaries)]
         self.running = {(name, index): self.start(name, index).wait_until_ready() for name in SERVICES for index in (0, 1)}
 
     def start(self, name, index):
@@ -47,7 +51,8 @@ def schedule(shop, flight, departure):
 def book_and_change(shop, family):
     """Books two passengers on two flights. A third of the families then cancel a flight, and a third exchange it."""
     address = f"family-{family}@example.com"
-    requests = [request(f"{family}.{flight}.{person}", address, flight_id=flight) for flight in ("out", "back") for person in (1, 2)]
+    requests = [request(f"{family}.{leg}.{person}", address, flight_id=flight)
+                for leg, flight in [("out", "out"), (HOMEWARD, "back")] for person in (1, 2)]
     assert "bookings" in shop.ask("booking.group", {"group_id": f"g{family}", "requests": requests}, priority=5)
     homeward = [booking["request_id"] for booking in requests[2:]]
     if family % 3 == 1:
@@ -66,9 +71,9 @@ def departures(shop):
 
 @pytest.mark.parametrize("kills", [False, True], ids=["healthy", "kills"])
 def test_last_mails_are_true(kills, servers, binaries):
-    previous, chance = os.environ.get("CARAMELO_TEST_PREVIOUS_BINARIES"), random.Random(1)
+    chance = random.Random(1)
     with Mailboxes() as mailboxes, Installation.isolated(servers, binaries) as installation:
-        replicas, shop = Replicas(installation, mailboxes, previous), Shop(installation.env["AMQP_URL"])
+        replicas, shop = Replicas(installation, mailboxes), Shop(installation.env["AMQP_URL"])
         for flight, day in ("out", 10), ("back", 20), ("later", 21):
             schedule(shop, flight, f"2100-01-{day}T12:00:00Z")
         for family in range(FAMILIES):
@@ -93,5 +98,5 @@ def test_last_mails_are_true(kills, servers, binaries):
         eventually(all_mails_are_true, "the last mail about each booking is true", interval=1)
         copies = collections.Counter(mail.message_id for mail in mailboxes.mails)
         print(f"{replicas.kills} kills, {len(expected)} bookings, {len(copies)} mails, {copies.total() - len(copies)} further copies")
-        if not kills and not previous:
+        if not kills and not PREVIOUS_BINARIES:
             assert copies.total() == len(copies), "a mail was sent twice"
