@@ -54,7 +54,7 @@ struct BenchTests {
                 "checkout", "rush", "browse",
             ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [75, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
+            #expect(throughput.map { $0["asked"] as? Int } == [75, 240, 0, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
             #expect(results["counted_cancelled"] as? Int == 315)
             // 240 seats for day, 45 booked in preparation for day, 300 each for seat, answered, family, change, trip,
             // checkout and rush, 6 for browse, and 704 for the warm-up, the round and the rate of sale.
