@@ -119,7 +119,16 @@ pod_templates() { in_cluster get deployments -o json | jq -c '[.items[].spec.tem
 stops_at_failed_setup() {
     local before
     before=$(pod_templates)
-    code_in kubernetes Labels >>"$scratch/operator/your-values.yaml"
+    cat >>"$scratch/operator/your-values.yaml" <<END
+defaults:
+  podLabels: {example.com/team: bookings}
+  extraVolumes: [{name: scratch, emptyDir: {}}]
+  extraVolumeMounts: [{name: scratch, mountPath: /scratch}]
+  initContainers:
+    - name: prepare
+      command: [sh, -c, echo prepared >/scratch/state]
+      volumeMounts: [{name: scratch, mountPath: /scratch}]
+END
     control change_password admin other
     if follow production 5; then return 1; fi
     control change_password admin secret
