@@ -66,8 +66,8 @@ declare_release_tier() {
         with CARAMELO_SERVERS_RELEASE=bookworm python_tests Broker
     part release pages release browser,pika "The web pages in a browser" python_tests Page
     part release releases release examples "The examples of every release" long_python_tests Releases
-    part release faults debug - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
-        kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
+    part release faults release - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
+        kill,kill-all,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
     # Long enough to cut off booking-intake in both ways, and stats in one.
     part release faults release - "A PostgreSQL failover, and disconnected replicas" \
         chaos --seconds 21 --rate 50 --faults postgres-failover,cut-off
@@ -77,11 +77,6 @@ declare_release_tier() {
         chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
     part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
     part release faults release alerts "The alerts with Prometheus" python_tests Alerts
-    part release tools debug tests,mail "swift test without servers" test_without_servers
-    part release tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
-    part release tools debug broken,pika "The verifier finds broken services" python_tests Chaos
-    part release cluster release root,tests,chaos "A lost node of three broker nodes" \
-        with_servers swift_tests '^ClusterTests\..*/lostNode\('
     part release updates release root,previous "A rolling upgrade from the previous release, and a rollback" test_upgrade
     part release updates release root,previous,pika "Mails beside replicas of the previous release" \
         with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
@@ -91,8 +86,6 @@ declare_release_tier() {
         test_package "$(this_debian)" check
     part release package release root,artifacts,previous,mail "An upgrade by apt on trixie, and a downgrade" \
         test_package trixie upgrade "$(previous_files)"
-    part release shipped release root,artifacts,tests "The packaged programs with the C libraries of forky" \
-        test_shipped forky
     part release kubernetes release kubernetes,artifacts "The chart in a cluster" test_kubernetes
     part release kubernetes release kubernetes,artifacts,previous "An upgrade by Helm, and a rollback" \
         with "CARAMELO_PREVIOUS_FILES=$(previous_files)" test_kubernetes --upgrade
@@ -101,6 +94,9 @@ declare_release_tier() {
 }
 
 declare_long_searches() {
+    part long tools debug tests,mail "swift test without servers" test_without_servers
+    part long tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
+    part long tools debug broken,pika "The verifier finds broken services" python_tests Chaos
     part long optimised release tests "10,000 random commands, and three times as many forecasts" \
         with CARAMELO_TEST_ALL=1 with_servers swift_tests WholeSystemTests '^StatsTests\.DemandTests/'
     part long sanitizers none integration "The drivers and the runtime under the thread sanitizer" test_sanitized thread
@@ -110,8 +106,7 @@ declare_long_searches() {
     part long chaos release chaos "600 s of all faults" long_chaos
     part long chaos debug chaos "600 s of all faults, with crash points" long_chaos
     part long chaos release alerts "The alerts in all other outages" long_python_tests Alerts
-    part long cluster release root,tests,chaos "Failures and restarts of each of three broker nodes" \
-        with_servers swift_test --filter '^ClusterTests\.' --skip '/lostNode\('
+    part long cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
     part long cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
     part long cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50
     part long updates release chaos "Rollouts by SIGTERM at full load" test_rollout sigterm
@@ -125,6 +120,8 @@ declare_long_searches() {
         part long package release root,artifacts "The Debian package and the commands in an empty $debian" \
             test_package "$debian" check
     done
+    part long shipped release root,artifacts,tests "The packaged programs with the C libraries of forky" \
+        test_shipped forky
     part long kubernetes-long none chart "The chart's security policies" long_python_tests Chart
     part long kubernetes-long release kubernetes,artifacts "Drains, lost nodes and rollbacks" test_kubernetes --all
     part long kubernetes-ha release kubernetes,artifacts "A lost broker node in Kubernetes" test_kubernetes --brokers

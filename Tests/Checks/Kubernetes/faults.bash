@@ -90,6 +90,18 @@ lose_disks() {
     books
 }
 
+fails_without_notifier() {
+    local replicas
+    replicas=$(replicas_of notifier)
+    in_cluster scale deployment/caramelo-notifier --replicas 0
+    start_load 10
+    eventually job_is chaos 'Complete|Failed'
+    in_cluster scale deployment/caramelo-notifier --replicas "$replicas"
+    job_is chaos Failed
+    in_cluster logs job/chaos --tail 1 | jq -e '.findings | tostring | contains("notifier")'
+    are_ready
+}
+
 # With the only replica of dead-letter on it, and one of each other service.
 loses_node() {
     kubectl cordon kube-1

@@ -151,13 +151,3 @@ survives_killed_consumer() {
     wait $!
     judge_load
 }
-
-fails_without_notifier() {
-    in_cluster delete job chaos --cascade=foreground
-    in_cluster annotate scaledobject caramelo-notifier autoscaling.keda.sh/paused-replicas=0
-    in_cluster scale deployment/caramelo-notifier --replicas 0
-    follow chaos 'In Kubernetes' | tee "$scratch/verdict"
-    eventually job_is chaos 'Complete|Failed'
-    job_is chaos Failed
-    tail -n 1 "$scratch/verdict" | jq -e '.findings | tostring | contains("notifier")'
-}
