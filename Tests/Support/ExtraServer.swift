@@ -68,11 +68,12 @@ extension ExtraServer {
 package struct MovingAddress: Sendable {
     private let proxy: ExtraServer
 
-    package init(to port: Int) async throws {
+    /// - Parameter bytesPerSecond: the bandwidth of each connection in each direction.
+    package init(to port: Int, bytesPerSecond: Double = .infinity) async throws {
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "moving_address.py").path
         proxy = try await ExtraServer { listening, folder in
             try Data("\(port)".utf8).write(to: URL(filePath: folder + "/target"))
-            return ["python3", script, "\(listening)", folder + "/target"]
+            return ["python3", script, "\(listening)", folder + "/target", "\(bytesPerSecond)"]
         }
     }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Passes each connection on to the port on loopback that a file names at that moment.
 
-usage: moving_address.py PORT FILE
+usage: moving_address.py PORT FILE BYTES_PER_SECOND
 """
 import asyncio
 import pathlib
@@ -14,6 +14,7 @@ async def pump(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> No
         while data := await reader.read(65536):
             writer.write(data)
             await writer.drain()
+            await asyncio.sleep(len(data) / float(sys.argv[3]))
     except ConnectionError:
         pass
     writer.close()

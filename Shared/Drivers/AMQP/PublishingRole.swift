@@ -62,6 +62,7 @@ package struct PublishingRole: RoundPublisher {
     }
 
     package mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
+        if isIdle { confirmTimeout.restart() }
         // Record all messages before sending any, so that a failure reports the whole round as lost.
         for index in round.messages.indices { entries.append(Entry(round: round, index: index)) }
         try send(on: &connection)
@@ -114,6 +115,7 @@ package struct PublishingRole: RoundPublisher {
         let position = head + Int(tag - firstTag)
         if multiple { for each in head..<position { resolve(at: each, reason) } }
         resolve(at: position, reason)
+        if entries[head].isResolved { confirmTimeout.restart() }
         while head < entries.count, entries[head].isResolved {
             head += 1
             firstTag += 1
@@ -158,7 +160,7 @@ package struct PublishingRole: RoundPublisher {
     /// Throws if a confirm is overdue, which closes the connection.
     package mutating func pause(on _: inout AMQPConnection) throws(AMQPError) {
         guard isReady, !isIdle else { return }
-        try confirmTimeout.check(entries[head].round.start)
+        try confirmTimeout.check()
     }
 
     /// Reports all unconfirmed messages as lost. The broker may or may not have received them.

@@ -45,7 +45,6 @@ package struct Unconfirmed: Sendable {
 /// The conformance to `Sendable` is unchecked, because a round is used only on the connection's thread.
 package final class PublishingRound: @unchecked Sendable {
     let messages: [Publication]
-    let start = ContinuousClock.now
     private var pendingCount: Int
     private var unconfirmed: [Unconfirmed] = []
     private var continuation: CheckedContinuation<[Unconfirmed], Never>?
