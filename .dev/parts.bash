@@ -26,17 +26,22 @@ long_chaos() {
 }
 
 # Prints the commands a second that a long run may send: half of what this machine sustains, and at most $1. To measure
-# that, it sends a burst, and waits for the last outcome.
+# that, it triples the rate of a burst until the outcomes fall behind. A burst far above the capacity would measure the
+# retries of a flooded broker instead.
 sustainable_rate() {
-    local report=$CARAMELO_TEST_FOLDER/calibration sustained
+    local report=$CARAMELO_TEST_FOLDER/calibration rate=30 sustained
     step "Measuring what this machine sustains" >&2
     mkdir -p "$report"
-    if ! chaos --faults none --seconds 5 --rate $((3 * $1)) --report "$report" >"$report/run.log" 2>&1; then
-        tail -n 40 "$report/run.log" >&2
-        return 1
-    fi
-    sustained=$(jq '.setup.rate * .setup.seconds / (.setup.seconds + .latency.longest) | ceil' "$report/report.json")
-    say "  $sustained commands a second" >&2
+    while true; do
+        if ! chaos --faults none --seconds 5 --rate "$rate" --report "$report" >"$report/run.log" 2>&1; then
+            tail -n 40 "$report/run.log" >&2
+            return 1
+        fi
+        sustained=$(jq '.setup.rate * .setup.seconds / (.setup.seconds + .latency.longest) | ceil' "$report/report.json")
+        say "  $sustained of $rate commands a second" >&2
+        ((2 * sustained >= rate && sustained < 2 * $1)) || break
+        rate=$((3 * rate))
+    done
     say $((sustained >= 2 * $1 ? $1 : (sustained + 1) / 2))
 }
 
