@@ -126,17 +126,31 @@ struct EpochTests {
             try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "juan@example.com"}"#))
             #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE email IS NULL") == 2)
 
-            intake.handlers.rebuilds.begin(RecordingBroker())
-            var request: RebuildRequest? = RebuildRequest(generation: 1, first: 0, last: last / RebuildRequest.partSize)
-            var parts: [RebuildBookings] = []
-            while let step = request, parts.count < 100 {
-                let sent = try await intake.handle(SampleMessage(RoutingKey.figuresReplay, JSON.encode(step))).messages
-                parts += try sent.bodies(RoutingKey.bookingReplayed, as: RebuildBookings.self)
-                request = try sent.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
-            }
-            #expect(parts.flatMap(\.outcomes).map(\.bookingNumber) == [last, 1])
-            #expect(parts.map { 1 + ($0.skipped ?? 0) }.reduce(0, +) == last / RebuildRequest.partSize + 1)
+            try await expectShortRebuild(intake, ofFirstBookingAnd: last)
         }
+    }
+
+    @Test("a rebuild steps over the gap of a brief restart")
+    func briefGap() async throws {
+        try await Intake.with { intake in
+            try await intake.book()
+            try await intake.execute(restart)
+            try await expectShortRebuild(intake, ofFirstBookingAnd: try await intake.book().bookingNumber)
+        }
+    }
+
+    /// Checks that a rebuild replays both bookings and accounts for every part, in fewer than 100 messages.
+    private func expectShortRebuild(_ intake: Intake, ofFirstBookingAnd last: Int) async throws {
+        intake.handlers.rebuilds.begin(RecordingBroker())
+        var request: RebuildRequest? = RebuildRequest(generation: 1, first: 0, last: last / RebuildRequest.partSize)
+        var parts: [RebuildBookings] = []
+        while let step = request, parts.count < 100 {
+            let sent = try await intake.handle(SampleMessage(RoutingKey.figuresReplay, JSON.encode(step))).messages
+            parts += try sent.bodies(RoutingKey.bookingReplayed, as: RebuildBookings.self)
+            request = try sent.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
+        }
+        #expect(parts.flatMap(\.outcomes).map(\.bookingNumber) == [last, 1])
+        #expect(parts.map { 1 + ($0.skipped ?? 0) }.reduce(0, +) == last / RebuildRequest.partSize + 1)
     }
 
     @Test("chunks that lie in a gap are skipped by checkpoints")

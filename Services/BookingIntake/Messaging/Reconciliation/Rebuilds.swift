@@ -15,8 +15,9 @@ final class Rebuilds: Sendable {
     private static let partsPerStep = 32
     /// The maximum backlog of stats or candy-accounting, which keeps a rebuild from filling the broker.
     private static let maxBacklog = 2_000
-    /// Longer runs of empty parts are skipped. Four chunks exceed the gap that a brief restart of PostgreSQL causes.
-    private static let maxEmptyParts = 4 * RebuildRequest.partsOfChunk
+    /// Longer runs of empty parts, which every restart of PostgreSQL leaves, are skipped. A short run may only lack a
+    /// commit, and stats would count a part twice if one request skipped the part and a duplicate published it.
+    private static let maxEmptyParts = 256
 
     init(store: BookingStore) { self.store = store }
 
