@@ -11,7 +11,9 @@ struct HangingListenerTests {
         "delays other listeners only once, and receives every event later",
         arguments: ["booking_outcomes", "booking_notifications"])
     func once(exchange: String) async throws {
-        try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
+        // With fast retries, the outbox would republish the first event while it hangs, and cause another timeout.
+        let settings = ["FAST_RETRY": "0"]
+        try await TestSystem.with(["booking-intake", "pricing"], environment: settings, isLong: true) { system in
             let intake = try #require(system.replicas(of: "booking-intake").first)
             let path = "queues/\(system.name)/hanging"
             try await system.broker("PUT", path, #"{"durable": true, "arguments": {"x-queue-type": "classic"}}"#)
