@@ -22,7 +22,8 @@ declare -rA PACKAGES_OF=(
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
     # These only select Swift targets, require root, or mark a part that reads the manual's sentences or tables.
-    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [manual]='' [-]=''
+    # `nodes` marks a part that must configure or stop the nodes of its Kubernetes cluster.
+    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [manual]='' [nodes]='' [-]=''
 )
 
 # Installs the packages of the needs $@.
@@ -59,7 +60,7 @@ print_needs() { say "${part_needs//,/$'\n'}"; }
 print_builds() {
     if part_has modules; then say debug:edit && return; fi
     # Another cluster runs the image in CARAMELO_IMAGE.
-    if [[ -n $kubeconfig ]] && part_has kubernetes; then return; fi
+    if [[ -n $kubeconfig ]]; then return; fi
     if part_has artifacts; then say "artifacts:$part_programs"; fi
     if part_has previous; then say previous; fi
     if part_has broken; then say debug:all; fi

@@ -19,7 +19,7 @@ clean_commit() {
 # which tests execute, unless the part has the need `manual`.
 part_inputs() {
     say "$part_title" "$part_programs" "${CARAMELO_SERVERS_RELEASE:-}" "${CARAMELO_UPDATE_FROM:-}"
-    if part_has kubernetes; then say "$kubeconfig" "${CARAMELO_IMAGE:-}" "${CARAMELO_PREVIOUS_IMAGE:-}"; fi
+    if [[ -n $kubeconfig ]]; then say "$kubeconfig" "${CARAMELO_IMAGE:-}" "${CARAMELO_PREVIOUS_IMAGE:-}"; fi
     if [[ -e Package.resolved ]]; then cat Package.resolved; fi
     if part_has manual; then git ls-files --stage && return; fi
     git ls-files --stage ':!docs' ':!*.md'

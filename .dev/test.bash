@@ -31,7 +31,8 @@ read_test_options() {
                 ;;
             --filter=*) filters+=("${1#*=}") ;;
             --kubeconfig=*)
-                kubeconfig=${1#*=}
+                # The path is relative to the caller's folder, and the checks run in other folders.
+                kubeconfig=$(cd "$OLDPWD" && realpath -eq -- "${1#*=}") || wrong_usage "--kubeconfig: there is no file '${1#*=}'"
                 [[ -n ${CARAMELO_IMAGE:-} ]] || wrong_usage "--kubeconfig needs CARAMELO_IMAGE, an image that the nodes can get"
                 ;;
             --servers=*)
@@ -89,10 +90,15 @@ part() {
     if [[ -n $has_tier ]] && ! is_named "$part_tier"; then return; fi
     if [[ -n $has_group ]] && ! is_named "$part_group"; then return; fi
     if [[ -n $debug && $part_programs == release ]]; then part_programs=debug; fi
+    # The Docker checks would otherwise test the cluster's image instead of their own image.
+    if [[ -n ${kubeconfig:-} ]] && ! part_accepts_kubeconfig; then local kubeconfig='' CARAMELO_IMAGE=''; fi
     "$visit" "${@:6}"
 }
 
 part_has() { [[ ,$part_needs, == *,$1,* ]]; }
+
+# A part that needs the nodes skips steps outside its own cluster, and a skip fails the long searches.
+part_accepts_kubeconfig() { part_has kubernetes && ! { part_has nodes && is_named long; }; }
 
 print_part() { printf '%-16s %-8s %s\n' "$part_group" "$part_tier" "$part_title"; }
 

@@ -123,10 +123,12 @@ declare_long_searches() {
     part long shipped release root,artifacts,tests "The packaged programs with the C libraries of forky" \
         test_shipped forky
     part long kubernetes-long none chart "The chart's security policies" long_python_tests Chart
-    part long kubernetes-long release kubernetes,artifacts "Drains, lost nodes and rollbacks" test_kubernetes --all
-    part long kubernetes-ha release kubernetes,artifacts "A lost broker node in Kubernetes" test_kubernetes --brokers
-    part long kubernetes-ipv6 release kubernetes,artifacts "An IPv6-only cluster" test_kubernetes --ipv6
-    part long kubernetes-ipv6 release kubernetes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
+    part long kubernetes-long release kubernetes,nodes,artifacts "Drains, lost nodes and rollbacks" \
+        test_kubernetes --all
+    part long kubernetes-ha release kubernetes,nodes,artifacts "A lost broker node in Kubernetes" \
+        test_kubernetes --brokers
+    part long kubernetes-ipv6 release kubernetes,nodes,artifacts "An IPv6-only cluster" test_kubernetes --ipv6
+    part long kubernetes-ipv6 release kubernetes,nodes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
     part long kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
     part long compose release root,artifacts "The release's image and Compose project" \
         Tests/Checks/Containers/check "$release_files"

@@ -117,3 +117,43 @@ def test_resume_after_a_commit_repeats_only_the_affected_parts(dev_test, checkou
     (checkout / path).write_text(text)
     commit(checkout)
     assert dev_test("--resume")[2] == repeated
+
+
+@pytest.fixture
+def deployments(checkout):
+    """Runs parts of the real table from a subfolder. Returns the option, kubeconfig and image that each check received."""
+    with open(checkout / ".dev/needs.bash", "a") as script:
+        script.write("prepare_parts() { :; }\n")
+    for name, line in ("Kubernetes", "$1 $KUBECONFIG"), ("Containers", "docker"):
+        check = checkout / "Tests/Checks" / name / "check"
+        check.parent.mkdir(parents=True)
+        check.write_text(f"#!/bin/sh\necho {line} $CARAMELO_IMAGE >>runs.log\n")
+        check.chmod(0o755)
+    (checkout / "helm/config").touch()
+
+    def call(arguments, image="caramelo:check"):
+        (checkout / "runs.log").write_text("")
+        output_of("env", f"CARAMELO_IMAGE={image}", "../dev", "test", *arguments.split(), cwd=checkout / "helm")
+        return (checkout / "runs.log").read_text().splitlines()
+    return call
+
+
+def test_relative_kubeconfig_becomes_absolute(deployments, checkout):
+    config = (checkout / "helm/config").resolve()
+    assert deployments("kubernetes-ha --kubeconfig config") == [f"--brokers {config} caramelo:check"]
+
+
+def test_missing_kubeconfig_is_refused_before_any_part(dev_test):
+    status, output, parts = dev_test("release --kubeconfig missing")
+    assert (status, parts) == (2, "")
+    assert "there is no file 'missing'" in output
+
+
+def test_long_searches_use_the_given_cluster_and_image_only_for_keda(deployments, checkout):
+    config = (checkout / "helm/config").resolve()
+    others = "long kubernetes-ha kubernetes-ipv6 containers"
+    command, keda = f"{others} kubernetes-keda --kubeconfig {config}", f"--keda {config} caramelo:check"
+    assert deployments(command) == ["--brokers", "--ipv6", "--dual-stack", keda, "docker"]
+    commit(checkout)
+    deployments(others, image="")
+    assert deployments(f"{command} --resume") == [keda]
