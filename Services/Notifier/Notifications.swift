@@ -160,13 +160,12 @@ struct Notifications: Sendable {
                 mailedIDs.insert(part.id)
                 lastMails.record(part, sequence: sequence)
             }
-            if notification.kind != .welcome {
-                let checks = lastMails.checkLater(notification.bookings, ofMail: notification.id)
+            if !notification.members.isEmpty {
                 // A trip is checked at once. A later check would mistake the next command for a change during sending,
                 // and cause a needless follow-up.
-                if !notification.members.isEmpty {
-                    _ = await cancelWhenGracefulShutdown { await followUps.check([checks]) }
-                }
+                await followUps.checkNow(notification.bookings, ofMail: notification.id)
+            } else if notification.kind != .welcome {
+                lastMails.checkLater(notification.bookings, ofMail: notification.id)
             }
             return logAndAcknowledge(
                 notification, mail: notification.isUpdated ? "sent with the booking's current state" : "sent")

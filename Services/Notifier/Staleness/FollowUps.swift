@@ -1,4 +1,5 @@
 import CarameloContract
+import ServiceLifecycle
 
 /// A request for a mail that corrects an earlier mail, which turned out to be outdated after it was sent. notifier
 /// publishes this message to itself.
@@ -43,9 +44,16 @@ struct FollowUps: Sendable {
         while !rest.isEmpty, await check(Array(rest.prefix(Self.batchSize))) { rest = rest.dropFirst(Self.batchSize) }
     }
 
+    /// Checks a mail while its delivery is unacknowledged, so that another replica repeats the check after a crash.
+    /// If the mail cannot be checked at the moment, the check stays pending.
+    func checkNow(_ bookings: [BookingOutcome], ofMail id: String) async {
+        let checks = lastMails.checkLater(bookings, ofMail: id)
+        _ = await cancelWhenGracefulShutdown { await check([checks]) }
+    }
+
     /// Checks some mails, each with the bookings that it has shown.
     /// - Returns: false if booking-intake or the broker is unavailable.
-    func check(_ mails: [[LastMails.PendingCheck]]) async -> Bool {
+    private func check(_ mails: [[LastMails.PendingCheck]]) async -> Bool {
         var lookups = await intake.lookUp(mails.joined().map { BookingLookup($0.booking.requestID) })[...]
         for mail in mails {
             guard await check(mail, against: lookups.prefix(mail.count)) else { return false }

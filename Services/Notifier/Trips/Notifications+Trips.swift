@@ -47,7 +47,7 @@ extension Notifications {
         // A replica may have sent an outdated mail about the other events, and crashed before the check after sending.
         if delivery.mayHaveBeenSent {
             let omitted = event.events.map(\.booking).filter { !partIDs.contains($0.requestID) }
-            lastMails.checkLater(omitted, ofMail: event.id)
+            await followUps.checkNow(omitted, ofMail: event.id)
         }
         guard let first = parts.first else {
             if event.isRepetition { return nil }

@@ -118,12 +118,13 @@ struct TripMailTests {
         #expect(try mails().isEmpty && events.allSatisfy { $0.routingKey == QueueName.notifications })
     }
 
-    @Test("is followed up if a replica may have sent it after a member's cancellation")
-    func inDoubt() async throws {
+    @Test(
+        "is followed up before the acknowledgement if a replica may have sent it after a member's cancellation",
+        arguments: [true, false])
+    func inDoubt(isReportedAsSent: Bool) async throws {
+        if isReportedAsSent { try await deliver(tripMail(family)) }
         intake.cancelLater(family[1])
-        let replica = try notifications(server, intake: intake)
-        _ = try await replica.disposition(on: tripMail(family, isRedelivered: true))
-        await replica.followUps.check()
+        try await deliver(tripMail(family, isRedelivered: true))
         #expect(intake.snapshot.followUps.map(\.booking.requestID) == ["trip.1"])
     }
 
