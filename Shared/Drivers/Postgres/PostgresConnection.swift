@@ -38,6 +38,7 @@ package actor PostgresConnection {
         let timer: Timer
     }
 
+    package static let defaultConnectSeconds = 5
     private static let maxAttempts = 20
     /// The maximum number of prepared statements. It keeps generated SQL from filling the server's memory.
     private static let maxPrepared = 500
@@ -51,7 +52,7 @@ package actor PostgresConnection {
     ///   - connectSeconds: the timeout for connecting to an address.
     package init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), statementTimeout: Duration = .seconds(30),
-        connectSeconds: Int = 5
+        connectSeconds: Int = defaultConnectSeconds
     ) {
         self.init(
             url: url, applicationName: applicationName, files: files, statementTimeout: statementTimeout,
@@ -62,8 +63,8 @@ package actor PostgresConnection {
     ///   users.
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
-        statementTimeout: Duration = .seconds(30), idleTimeout: Duration? = nil, connectSeconds: Int = 5,
-        thread: ConnectionThread? = nil
+        statementTimeout: Duration = .seconds(30), idleTimeout: Duration? = nil,
+        connectSeconds: Int = defaultConnectSeconds, thread: ConnectionThread? = nil
     ) {
         ownsThread = thread == nil
         self.thread = thread ?? ConnectionThread(name: "postgres")

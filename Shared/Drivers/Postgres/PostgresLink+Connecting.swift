@@ -85,31 +85,33 @@ extension PostgresLink {
             unsafe values.withPointers { values in unsafe PQconnectdbParams(keywords, values, 1) }
         }
         guard let opened = unsafe opened else { throw PostgresError(.connectionLost, "out of memory") }
+        // The message has a line for each address that was tried. Indented lines are only libpq's hints.
+        let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
+        let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
+        // PgBouncer's message names the limit's setting, such as `(max_client_conn)`.
+        let isAtLimit = unsafe message.contains("(max_") || repeatIfRefused(opened, message).contains(":  53300")
         guard unsafe PQstatus(opened) == CONNECTION_OK, unsafe PQsetnonblocking(opened, 1) == 0 else {
-            // The message has a line for each address that was tried. Indented lines are only libpq's hints.
-            let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
-            let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
-            let code: PostgresError.Code =
-                unsafe isAtConnectionLimit(opened, message) ? .connectionLimit : .connectionLost
             unsafe PQfinish(opened)
-            throw PostgresError(code, message + hint(on: message))
+            throw PostgresError(isAtLimit ? .connectionLimit : .connectionLost, message + hint(on: message))
         }
         unsafe PQsetNoticeProcessor(opened, { _, _ in }, nil)
         return unsafe PostgresLink(opened)
     }
 
-    /// Whether a login was refused because of a connection limit.
+    /// Repeats a login that the server has refused, to learn the reason.
     ///
-    /// PgBouncer's message names the setting, such as `(max_client_conn)`. PostgreSQL's messages may be translated, so
-    /// only the SQLSTATE is reliable. libpq shows the SQLSTATE only if the verbosity was set before the login, so this
-    /// method repeats the refused login.
-    private static func isAtConnectionLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
-        if message.contains("(max_") { return true }
+    /// PostgreSQL's messages may be translated, so only the SQLSTATE is reliable, and libpq shows the SQLSTATE only if
+    /// the verbosity was set before the login. The second login may succeed, for example because another client has
+    /// disconnected. The connection is then ready for use.
+    /// - Returns: the error message of the second login, which has the SQLSTATE in place of the server's text.
+    private static func repeatIfRefused(_ connection: OpaquePointer, _ message: String) -> String {
         // Two spaces follow the severity of a server's message.
-        guard message.contains(":  "), unsafe PQconnectionNeedsPassword(failed) == 0 else { return false }
-        unsafe PQsetErrorVerbosity(failed, PQERRORS_SQLSTATE)
-        unsafe PQreset(failed)
-        return unsafe String(cString: PQerrorMessage(failed)).contains(":  53300")
+        let isRefused = unsafe PQstatus(connection) != CONNECTION_OK && message.contains(":  ")
+        guard isRefused, unsafe PQconnectionNeedsPassword(connection) == 0 else { return "" }
+        let verbosity = unsafe PQsetErrorVerbosity(connection, PQERRORS_SQLSTATE)
+        defer { unsafe PQsetErrorVerbosity(connection, verbosity) }
+        unsafe PQreset(connection)
+        return unsafe String(cString: PQerrorMessage(connection))
     }
 
     /// A suffix for libpq's message that names the settings to check after a TLS failure; empty for other failures.

@@ -52,6 +52,7 @@ package final class PostgresPool: Sendable {
     private let waitTimeout: Duration
     /// How long a caller waits for its new connection to log in, before it accepts any other connection.
     private let loginWait: Duration
+    private let connectSeconds: Int
     private let telemetry = PoolTelemetry()
     private let state: Locked<State>
 
@@ -75,7 +76,7 @@ package final class PostgresPool: Sendable {
 
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitTimeout: Duration,
-        loginWait: Duration = .milliseconds(200)
+        loginWait: Duration = .milliseconds(200), connectSeconds: Int = PostgresConnection.defaultConnectSeconds
     ) {
         self.url = url
         self.applicationName = applicationName
@@ -83,6 +84,7 @@ package final class PostgresPool: Sendable {
         state = Locked(State(capacity: PoolCapacity(size: size)))
         self.waitTimeout = waitTimeout
         self.loginWait = loginWait
+        self.connectSeconds = connectSeconds
     }
 
     /// Lends a connection to `body`, which must not keep it. Waiting tasks are served in the order of their arrival.
@@ -166,7 +168,8 @@ package final class PostgresPool: Sendable {
 
     private func newConnection(on thread: ConnectionThread?) -> PostgresConnection {
         PostgresConnection(
-            url: url, applicationName: applicationName, files: files, idleTimeout: Self.idleTimeout, thread: thread)
+            url: url, applicationName: applicationName, files: files, idleTimeout: Self.idleTimeout,
+            connectSeconds: connectSeconds, thread: thread)
     }
 
     /// Opens a connection that has been reserved.

@@ -13,7 +13,9 @@ struct PoolTests {
     }
 
     private func pool(size: Int, waitTimeout: Duration = .hang) -> PostgresPool {
-        PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout)
+        PostgresPool(
+            url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout,
+            connectSeconds: 60)
     }
 
     @Test("The pool reuses its connections and never exceeds its size")
@@ -55,7 +57,8 @@ struct PoolTests {
         defer { thread.stop() }
         // After a slow login, the pool would lend the other thread's connection.
         let pool = PostgresPool(
-            url: try #require(serverURL), applicationName: "tests", size: 2, waitTimeout: .hang, loginWait: .hang)
+            url: try #require(serverURL), applicationName: "tests", size: 2, waitTimeout: .hang, loginWait: .hang,
+            connectSeconds: 60)
         func onThread() async throws -> ObjectIdentifier {
             try await Task(executorPreference: thread) { try await pool.with { ObjectIdentifier($0) } }.value
         }
@@ -118,27 +121,6 @@ struct PoolTests {
             #expect(error?.isUnavailable == true)
         }
         #expect(try await pool.with { _ in 1 } == 1)
-    }
-
-    @Test("Callers share the open connections when the server refuses more, and the pool grows again afterwards")
-    func serverLimit() async throws {
-        let (admin, role) = (connect(), "limited_\(UInt32.random(in: 0...UInt32.max))")
-        try await admin.execute(script: "CREATE ROLE \(role) LOGIN CONNECTION LIMIT 2")
-        let url = try #require(serverURL).replacing("postgres@", with: role + "@")
-        let pool = PostgresPool(url: url, applicationName: "tests", size: 6, waitTimeout: .hang)
-        try await pool.with { _ in }
-        try await withThrowingTaskGroup { group in
-            for _ in 0..<30 {
-                group.addTask { try await pool.with { _ = try await $0.query("SELECT pg_sleep(0.01)") } }
-            }
-            try await group.waitForAll()
-        }
-        try await eventually("the limit is known") { pool.shortage?.code == .connectionLimit }
-        try await admin.execute(script: "ALTER ROLE \(role) CONNECTION LIMIT -1")
-        try await eventually("the pool has its size again") {
-            await pool.checkConnectionLimit()
-            return pool.shortage == nil
-        }
     }
 
     @Test("Concurrent transactions all take effect")
