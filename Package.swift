@@ -311,11 +311,17 @@ let otherTests = [
         ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
     tests(
         "Chaos", in: "System", of: "caramelo-chaos",
-        ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloHTML", "CarameloModel", "CarameloSupport"]),
+        [
+            "CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloHealth", "CarameloHTML", "CarameloModel",
+            "CarameloSupport",
+        ]),
     tests("Bench", in: "System", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
     tests(
         "Integration", in: "System", of: "CarameloSupport",
-        ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloMailServer"]),
+        [
+            "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloMailServer",
+            "CarameloRedis",
+        ]),
     tests("Cluster", in: "System", of: "CarameloSupport", ["CarameloAMQP", "CarameloClient", "CarameloContract"]),
 ]
 

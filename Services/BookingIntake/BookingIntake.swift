@@ -48,13 +48,12 @@ struct BookingIntake: AsyncParsableCommand {
                 failoverTime: try service.settings.brokerFailoverTime())
             if let plan = maintenance.plan(handlers.inbox) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
-                try await store.requireOwnCurrency()
                 health = try await store.health()
             }
             return ServicePlan(
                 handlers.subscriptions + [health],
                 prepare: store.migrate,
-                probe: ServerProbe("PostgreSQL") { try await store.requireOwnCurrency() },
+                probe: store.probe,
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
                     return handlers.jobs(broker, databaseURL: url, settings: service.settings)

@@ -34,7 +34,7 @@ struct CandyAccounting: AsyncParsableCommand {
                         thread: .publisher, handle: candies.account),
                     Subscription(QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)]),
                     Subscription(healthOf: .candyAccounting, service),
-                ], prepare: candies.currency.checkSetting)
+                ], recheck: candies.currency.checkSetting)
         }
     }
 }

@@ -55,6 +55,10 @@ struct DeadLetter: AsyncParsableCommand {
             let maintenance = Maintenance(api)
             let erasures = ErasureSearch(api)
             let pages = try Pages(api)
+            let openStore: @Sendable () async throws -> Void = {
+                try await log.start()
+                try ingester.checkCapacity()
+            }
             return ServicePlan(
                 [
                     Subscription(QueueName.deadLetters, handle: ingester.ingest),
@@ -63,10 +67,7 @@ struct DeadLetter: AsyncParsableCommand {
                     Subscription(each: QueueName.letterReplays, batchLimit: 1, handle: runner.handle),
                     api.health,
                 ],
-                prepare: {
-                    try await log.start()
-                    try ingester.checkCapacity()
-                },
+                prepare: openStore, recheck: openStore,
                 jobs: { broker in [compactor.job, maintenance.job(broker), erasures.job(broker)] },
                 finish: { _ in await log.stop() }, pages: pages.all)
         }

@@ -16,7 +16,7 @@ final class Projection: Sendable {
     }
 
     /// The connection for counting and reconciling.
-    private let writeConnection: RedisConnection
+    let writeConnection: RedisConnection
     /// A separate connection for queries, so that they do not wait behind a backlog of events.
     let readConnection: RedisConnection
     /// The setting `CURRENCY`, which is shown only while the statistics are empty. Counted amounts always have the
@@ -24,6 +24,8 @@ final class Projection: Sendable {
     let configuredCurrency: Currency
     /// The highest version that Redis has reported. If Redis later reports a lower version, it has lost data.
     private let latest = Locked(Version())
+    /// The number of calls that Redis has completed.
+    let responses = Locked(0)
 
     /// The version of the key format, which `Scripts/control.lua` describes. Format 1 had no months, refunds or daily
     /// counts.
@@ -202,7 +204,11 @@ final class Projection: Sendable {
 
     /// Runs a Redis call, and converts an outage to ``DependencyUnavailable``.
     func checkingAvailability(_ body: () async throws -> RedisReply) async throws -> RedisReply {
-        do { return try await body() } catch let error as RedisError where error.isUnavailable {
+        do {
+            let reply = try await body()
+            responses.withLock { $0 += 1 }
+            return reply
+        } catch let error as RedisError where error.isUnavailable {
             throw DependencyUnavailable("Redis", error)
         }
     }

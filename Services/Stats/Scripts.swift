@@ -30,6 +30,9 @@ enum Scripts {
     /// different nodes.
     static let probe = RedisScript("return redis.call('EXISTS', 'stats:control', 'stats:probe')")
 
+    /// Fails if Redis refuses writes, for example because it is full. The key never exists, so nothing is written.
+    static let writeProbe = RedisScript("return redis.call('SET', 'stats:probe', '', 'XX')")
+
     /// Begins a new generation, so that the next checkpoint requests a full rebuild. `ARGV`:
     /// 1. The highest generation that the caller has seen.
     /// 2. The generation that must be current, so that only one of several callers succeeds; or empty.

@@ -53,8 +53,13 @@ struct Stats: AsyncParsableCommand {
                     Subscription(QueueName.reports, handlers: queries),
                     Subscription(QueueName.forecasts, handlers: queries),
                     Subscription(healthOf: .stats, service, dependency: "Redis", check: projection.check),
-                ], prepare: projection.prepare,
-                jobs: { _ in [ExpectedToday(forecasts: forecasts).job, durability.job] }, pages: pages.all)
+                ], prepare: projection.prepare, probe: projection.probe, recheck: projection.prepare,
+                jobs: { broker in
+                    [
+                        ExpectedToday(forecasts: forecasts).job, durability.job(broker.health),
+                        projection.loginCheck(at: address, broker.health),
+                    ]
+                }, pages: pages.all)
         }
     }
 }

@@ -3,31 +3,48 @@ import CarameloPostgres
 import CarameloRuntime
 
 extension BookingStore {
-    /// The reply to `query.health.booking-intake`. Its time comes from the database's clock, like the times of bookings
-    /// and commands.
-    func health() async throws -> ServiceHealth {
-        // Fails if the database is reachable, but can't store bookings because no epoch can begin.
-        try await run("SELECT current_epoch()")
-        let pending = try await pendingBookings(within: .milliseconds(700))
-        let inbox = try await inboxStatus()
-        var notes: [String] = []
-        if pending == nil { notes.append("the search for the oldest pending booking has not caught up yet") }
-        for index in BackgroundIndex.all {
-            if try await !isBuilt(index) { notes.append("the \(index.title) is not built yet") }
+    /// The reply to `query.health.booking-intake`, read in one round trip. Its time comes from the database's clock,
+    /// like the times of bookings and commands.
+    /// - Parameter timeout: the time after which the server cancels a statement.
+    func health(timeout: Duration = ServiceHealth.checkTimeout) async throws -> ServiceHealth {
+        try await inStatements { connection throws(PostgresError) in
+            // Preparing would cost a round trip for each statement on each connection.
+            let read = { connection.enqueue($0, isPrepared: false) }
+            _ = read("SELECT set_config('statement_timeout', \(String(Int(timeout / .milliseconds(1)))), true)")
+            _ = read(.avoidBitmapScans)
+            let inbox = read(
+                """
+                SELECT \(milliseconds: "now()") AS now_ms, count(*) AS commands,
+                    \(milliseconds: "min(stored_at)") AS since_ms
+                FROM inbox WHERE number >= 0
+                """)
+            let pending = read(.pendingBookings)
+            let due = read(.oldestDueCommand)
+            let refusals = read(.refusals)
+            let epochs = read(Incidents.query)
+            let indexes = BackgroundIndex.all.map { (title: $0.title, validity: read($0.validity)) }
+
+            let summary = try connection.rows(of: inbox)[0]
+            var health = ServiceHealth(of: .bookingIntake, at: try summary.time("now_ms"))
+            health.commands = .init(count: try summary.int("commands"), since: try summary.optionalTime("since_ms"))
+            health.pending = try .init(pendingBookings: try connection.rows(of: pending)[0])
+            health.due = try .init(oldestDueCommand: try connection.rows(of: due))
+            let refused = try connection.rows(of: refusals).map(ServiceHealth.Refusal.init)
+            health.refusals = refused.isEmpty ? nil : refused
+            let incidents = try Incidents(try connection.rows(of: epochs))
+            health.loss = incidents.recentLoss(at: health.at)
+
+            var notes: [String] = []
+            if health.pending == nil { notes.append("the search for the oldest pending booking has not caught up yet") }
+            for index in indexes {
+                if try connection.rows(of: index.validity).first?.bool("indisvalid") != true {
+                    notes.append("the \(index.title) is not built yet")
+                }
+            }
+            if let note = incidents.healthNote(at: health.at) { notes.append(note) }
+            let note = notes.isEmpty ? nil : notes.joined(separator: "; ")
+            health.dependencies = [ServiceHealth.Dependency("PostgreSQL", problem: nil, note: note)]
+            return health
         }
-        let now = try await run("SELECT (date_part('epoch', now()) * 1000)::bigint AS now_ms")[0].time("now_ms")
-        let incidents = try await incidents()
-        if let note = incidents.healthNote(at: now) { notes.append(note) }
-        var health = ServiceHealth(of: .bookingIntake, at: now)
-        let note = notes.isEmpty ? nil : notes.joined(separator: "; ")
-        health.dependencies = [ServiceHealth.Dependency("PostgreSQL", problem: nil, note: note)]
-        health.loss = incidents.recentLoss(at: now)
-        health.pending = pending
-        health.commands = ServiceHealth.Waiting(
-            count: inbox.commands, since: inbox.commands == 0 ? nil : now.advanced(bySeconds: -inbox.oldestSeconds))
-        health.due = try await oldestDueCommand()
-        let refusals = try await refusals()
-        if !refusals.isEmpty { health.refusals = refusals }
-        return health
     }
 }

@@ -62,7 +62,10 @@ final class MailServerMonitor: Sendable {
         if let problem = stall(now: now) {
             return State(problem: problem + (throttling.map { "; " + $0 } ?? ""))
         }
-        if lastState.withLock({ .now - $0.observedAt > Self.stateLifetime }) { try? await connect() }
+        if lastState.withLock({ .now - $0.observedAt > Self.stateLifetime }) {
+            // The task shields the check from the query's timeout, which is no failure of the server.
+            _ = await Task { try await connect() }.result
+        }
         return lastState.withLock { State(problem: $0.problem, note: throttling ?? $0.note) }
     }
 

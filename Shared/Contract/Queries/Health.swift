@@ -36,11 +36,18 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let problem: String?
         /// Additional information that does not indicate a problem, for example that mails are only logged.
         package let note: String?
+        /// Whether the dependency works, but responds late.
+        package var isSlow: Bool?
 
         package init(_ name: String, problem: String?, note: String? = nil) {
             self.name = name
             self.problem = problem
             self.note = note
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case name, problem, note
+            case isSlow = "slow"
         }
     }
 
@@ -114,6 +121,9 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let part: String
         package let error: String
 
+        /// The ending of `part` in a warning about a login, as in `Redis login`.
+        package static let loginSuffix = " login"
+
         package init(_ part: String, error: String) {
             self.part = part
             self.error = error
@@ -139,6 +149,10 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let uptime: Int
         /// The number of handled messages, by queue.
         package let handled: [String: Int]
+        /// How many connections to the broker the replica has lost; nil in the replies of 1.1.
+        package var lostConnections: Int?
+        /// Whether the replica is about to shut down in an orderly way; nil in the replies of 1.1.
+        package var isStopping: Bool?
 
         package init(id: String, uptime: Int, handled: [String: Int]) {
             self.id = id
@@ -149,11 +163,15 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         private enum CodingKeys: String, CodingKey {
             case id, handled
             case uptime = "uptime_ms"
+            case lostConnections = "lost_connections"
+            case isStopping = "stopping"
         }
     }
 
     /// Work that has made no progress for this many seconds is stuck.
     package static let stallSeconds = 20
+    /// How long a reply waits for the service's check of its server.
+    package static let checkTimeout = Duration.milliseconds(1_500)
 
     package let service: String
     package let version: String

@@ -16,6 +16,7 @@ package actor PostgresConnection {
     private let statementTimeout: Duration
     private let session: PostgresSession
     private let connectSeconds: Int
+    private let onResponse: @Sendable () -> Void
 
     private var link: PostgresLink?
     /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a different,
@@ -64,8 +65,10 @@ package actor PostgresConnection {
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
         statementTimeout: Duration = .seconds(30), idleTimeout: Duration? = nil,
-        connectSeconds: Int = defaultConnectSeconds, thread: ConnectionThread? = nil
+        connectSeconds: Int = defaultConnectSeconds, thread: ConnectionThread? = nil,
+        onResponse: @escaping @Sendable () -> Void = {}
     ) {
+        self.onResponse = onResponse
         ownsThread = thread == nil
         self.thread = thread ?? ConnectionThread(name: "postgres")
         self.url = url
@@ -248,6 +251,7 @@ package actor PostgresConnection {
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
+        onResponse()
         return (link, try !session.configure(on: link))
     }
 
@@ -288,6 +292,7 @@ package actor PostgresConnection {
         if let name = prepared.name {
             nextName += 1
             try link.prepare(sql, name: name, within: statementTimeout)
+            onResponse()
         }
         if isCached { statementCache[sql] = prepared }
         return prepared
@@ -297,7 +302,9 @@ package actor PostgresConnection {
     private func timed<T>(_ timer: Timer, _ body: () throws(PostgresError) -> T) throws(PostgresError) -> T {
         let start = ContinuousClock.now
         defer { timer.record(duration: ContinuousClock.now - start) }
-        return try body()
+        let result = try body()
+        onResponse()
+        return result
     }
 
     private func timer(of sql: String) -> Timer {

@@ -56,6 +56,11 @@ package final class PostgresPool: Sendable {
     private let telemetry = PoolTelemetry()
     private let state: Locked<State>
 
+    private let responses = Locked(0)
+
+    /// The number of successful round trips on all connections.
+    package var responseCount: Int { responses.withLock { $0 } }
+
     var waitingCount: Int { state.withLock { $0.waiters.count } }
 
     /// The error that has reduced the pool's capacity; `nil` if the pool has its full size. It is also `nil` if no
@@ -93,7 +98,28 @@ package final class PostgresPool: Sendable {
     package nonisolated(nonsending) func with<T>(
         _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {
-        let connection = try await take()
+        try await lend(try await take(within: waitTimeout), to: body)
+    }
+
+    /// Like ``with(_:)``, but opens a temporary connection if the pool stays busy for a second. A probe uses this
+    /// method, because a busy pool says nothing about the server.
+    package nonisolated(nonsending) func withoutQueuing<T>(
+        _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
+    ) async throws -> T {
+        let connection: PostgresConnection
+        do {
+            connection = try await take(within: .seconds(1))
+        } catch let error as PostgresError where error.code == .timedOut {
+            let spare = newConnection(on: nil)
+            guard shortage == nil, await spare.open() == nil else { return try await with(body) }
+            return try await body(spare)
+        }
+        return try await lend(connection, to: body)
+    }
+
+    private nonisolated(nonsending) func lend<T>(
+        _ connection: PostgresConnection, to body: nonisolated(nonsending) (PostgresConnection) async throws -> T
+    ) async throws -> T {
         do {
             let value = try await body(connection)
             update { $0.idle.append(connection) }
@@ -128,7 +154,7 @@ package final class PostgresPool: Sendable {
         }
     }
 
-    private nonisolated(nonsending) func take() async throws -> PostgresConnection {
+    private nonisolated(nonsending) func take(within timeout: Duration) async throws -> PostgresConnection {
         let start = ContinuousClock.now
         defer { telemetry.recordWait(since: start) }
         let thread = ConnectionThread.current
@@ -138,15 +164,15 @@ package final class PostgresPool: Sendable {
             if let failure = try? await withTimeout(loginWait, { await login.value }) { throw failure }
         }
         if let connection = update({ $0.takeAny(thread) }) { return connection }
-        return try await waitForConnection()
+        return try await waitForConnection(within: timeout)
     }
 
-    private func waitForConnection() async throws -> PostgresConnection {
+    private func waitForConnection(within timeout: Duration) async throws -> PostgresConnection {
         let id = state.withLock { state in
             state.nextID += 1
             return state.nextID
         }
-        let timer = Task.after(waitTimeout) {
+        let timer = Task.after(timeout) {
             self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
         }
         defer { timer.cancel() }
@@ -169,7 +195,8 @@ package final class PostgresPool: Sendable {
     private func newConnection(on thread: ConnectionThread?) -> PostgresConnection {
         PostgresConnection(
             url: url, applicationName: applicationName, files: files, idleTimeout: Self.idleTimeout,
-            connectSeconds: connectSeconds, thread: thread)
+            connectSeconds: connectSeconds, thread: thread
+        ) { [weak self] in self?.responses.withLock { $0 += 1 } }
     }
 
     /// Opens a connection that has been reserved.

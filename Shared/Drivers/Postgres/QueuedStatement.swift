@@ -20,10 +20,12 @@ extension PostgresConnection {
     ///
     /// Call it only in the body of `transaction` or `statements`. In `statements`, the statements of one round trip
     /// share a transaction.
+    /// - Parameter isPrepared: `false` saves the round trip that prepares the statement on each connection, but the
+    ///   server then plans the statement each time.
     @discardableResult
-    package func enqueue(_ statement: PostgresStatement) -> QueuedStatement {
+    package func enqueue(_ statement: PostgresStatement, isPrepared: Bool = true) -> QueuedStatement {
         let (sql, parameters) = statement.rendered()
-        return enqueue(QueuedStatement(sql, parameters))
+        return enqueue(QueuedStatement(sql, parameters, isPrepared: isPrepared))
     }
 
     /// Makes the following statements of the current transaction fail if they wait for a lock for longer than `limit`.

@@ -11,42 +11,53 @@ struct DependencyWatch: Sendable {
     let plan: ServicePlan
     let broker: BrokerAccess
 
-    /// How long a subscription may make no progress before the server is probed.
+    /// How long a subscription may make no progress before the plan's `recheck` is called.
     private static let stallLimit = Duration.seconds(1)
-    /// The seconds between two checks if the plan has no probe. The check then calls ``ServicePlan/prepare``, which may
-    /// be expensive.
-    private static let preparingInterval = 5
+    /// The seconds between two calls of `recheck`, which may be expensive.
+    private static let recheckInterval = 5
 
     private var service: ServiceContext { broker.service }
 
     var job: BackgroundJob {
-        let prober =
-            plan.probe.map { Prober(interval: 1, check: $0.check) }
-            ?? Prober(interval: Self.preparingInterval, check: plan.prepare)
-        return BackgroundJob("dependency probe", every: .seconds(1)) {
-            var affected: [Consumer] = []
+        let server = plan.probe.map { Prober($0) }
+        service.health.observe(server)
+        let recheck = Prober(
+            ServerProbe(service.name, responses: { plan.probe?.responses() ?? 0 }, check: plan.recheck),
+            interval: Self.recheckInterval)
+        return BackgroundJob("dependency probe", every: .seconds(1), startsAtOnce: true) {
+            server?.round()
+            if server?.failedRounds ?? 0 > 0 { service.health.recordOutage() }
+            // From its first result on, the probe replaces a problem that the service has reported at startup.
+            if let server, server.state != nil { service.health.report(server.probe.name, nil) }
+            var stuck: [Consumer] = []
             for consumer in broker.consumers where !consumer.buffer.isClosed {
                 if let outage = brokerOutage(of: consumer) {
                     await withdraw(consumer, because: outage)
                 } else if !consumer.subscription.needsDependency {
                     resume(consumer)
-                } else if needsProbe(consumer) {
-                    affected.append(consumer)
+                } else if let problem = server?.lastingProblem {
+                    await withdraw(consumer, because: problem)
+                } else if server?.state?.problem == nil, isStuck(consumer) {
+                    stuck.append(consumer)
                 }
             }
-            guard !affected.isEmpty else {
-                prober.reset()
-                return
-            }
-            switch prober.round() {
-            case .unknown: break
-            case .available:
-                if let probe = plan.probe { service.health.report(probe.name, nil) }
-                for consumer in affected { resume(consumer) }
-            case .unavailable(let problem):
-                if let probe = plan.probe { service.health.report(probe.name, problem) }
-                for consumer in affected { await withdraw(consumer, because: problem) }
-            }
+            await examine(stuck, with: recheck)
+        }
+    }
+
+    private func isStuck(_ consumer: Consumer) -> Bool {
+        consumer.workload.isWithdrawn || consumer.workload.timeWithoutProgress() >= Self.stallLimit
+    }
+
+    /// Withdraws or resumes the consumers that do not work although the server is available.
+    private func examine(_ stuck: [Consumer], with recheck: Prober) async {
+        if stuck.isEmpty { return recheck.reset() }
+        recheck.round()
+        if let problem = recheck.lastingProblem {
+            service.health.recordOutage()
+            for consumer in stuck { await withdraw(consumer, because: problem) }
+        } else if let state = recheck.state, state.problem == nil {
+            for consumer in stuck { resume(consumer) }
         }
     }
 
@@ -57,12 +68,6 @@ struct DependencyWatch: Sendable {
         // connections, so that their failure does not stop the ordered commands.
         let forReplies = consumer.subscription.lease == nil ? broker.replier.monitors : []
         return ([consumer.publisher.monitor] + forReplies).lazy.compactMap(\.outage).first
-    }
-
-    /// Whether the server must be probed for this consumer. Without a cheap probe, that is done only while the consumer
-    /// is withdrawn or stalled.
-    private func needsProbe(_ consumer: Consumer) -> Bool {
-        plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.timeWithoutProgress() >= Self.stallLimit
     }
 
     private func withdraw(_ consumer: Consumer, because problem: String) async {

@@ -49,7 +49,12 @@ final class Inspector: Sendable {
         let queues = topology.reportedQueues
         let expiry = ContinuousClock.now - Self.maxAge
         let before = latest.withLock { $0 }
-        let order = queues.sorted { (before[$0]?.at ?? expiry) < (before[$1]?.at ?? expiry) }
+        // The health queues have a head start, because an outdated count of replicas would look like a lost replica.
+        let healthQueues = Set(HealthReporter.allCases.map(QueueName.health))
+        func rank(_ queue: String) -> ContinuousClock.Instant {
+            (before[queue]?.at ?? expiry) - (healthQueues.contains(queue) ? Self.maxAge / 4 : .zero)
+        }
+        let order = queues.sorted { rank($0) < rank($1) }
         try? await withTimeout(timeout) {
             for queue in order where !Task.isCancelled { await self.queueCounts(of: queue) }
         }

@@ -1,95 +1,89 @@
 import CarameloLocking
 
-/// A cheap check of the server that all subscriptions of a service need. It runs every second, also while the service
-/// is idle.
-package struct ServerProbe: Sendable {
-    let name: String
-    let check: @Sendable () async throws -> Void
-
-    /// - Parameters:
-    ///   - name: the server's name in `/readyz`.
-    ///   - check: throws unless the server answers.
-    package init(_ name: String, check: @escaping @Sendable () async throws -> Void) {
-        self.name = name
-        self.check = check
-    }
-}
-
-/// Runs a check in the background, and reports whether this replica can reach its server.
+/// Runs a probe in the background, one check at a time, and derives the server's state from the results.
 ///
-/// Time is measured in rounds, which are calls of ``round()``, and not in seconds. A process that was frozen therefore
-/// does not mistake the lost time for an outage of the server.
+/// Waiting is measured in rounds, which are calls of ``round()``, and not in seconds. A process that was frozen
+/// therefore does not mistake the lost time for an outage of the server.
 final class Prober: Sendable {
-    enum Status: Equatable {
-        case unknown
-        case available
-        case unavailable(String)
-    }
-
-    private struct State {
+    private struct Results {
         var isRunning = false
         var roundsSinceStart = Int.max / 2
-        /// The rounds since the start of the first check after the last successful check; `nil` if no check is running
-        /// or has failed since then.
-        var roundsWithoutSuccess: Int?
+        /// The consecutive rounds in which checks have failed, or have waited without any response from the server.
+        var failedRounds = 0
+        /// The number of consecutive checks that have passed, but slowly.
+        var slowChecks = 0
+        var responses = 0
         var hasPassed = false
+        /// Only a successful check clears the error.
         var error: String?
     }
 
-    /// The number of rounds for which checks must fail or hang before the server counts as unavailable.
-    static let failureThreshold = 3
+    /// After this many rounds, a silent server is unavailable, and an outage is worth a handover to another replica.
+    private static let failureThreshold = 3
+    /// A server is slow after this many consecutive checks of at least this duration.
+    private static let slowThreshold = (checks: 3, duration: Duration.milliseconds(100))
 
-    private let check: @Sendable () async throws -> Void
+    let probe: ServerProbe
     private let interval: Int
-    private let state = Locked(State())
+    private let results = Locked(Results())
 
     /// - Parameter interval: the number of rounds from the start of one check to the start of the next check.
-    init(interval: Int, check: @escaping @Sendable () async throws -> Void) {
+    init(_ probe: ServerProbe, interval: Int = 1) {
+        self.probe = probe
         self.interval = interval
-        self.check = check
     }
 
+    /// The server's state; `nil` before the first result.
+    var state: ServerState? {
+        results.withLock { results in
+            if let error = results.error { return .unavailable(error) }
+            guard results.hasPassed else { return nil }
+            let isOverdue = results.isRunning && results.roundsSinceStart >= 2
+            return isOverdue || results.slowChecks >= Self.slowThreshold.checks ? .slow : .working
+        }
+    }
+
+    /// The number of rounds for which the server has failed or has been silent.
+    var failedRounds: Int { results.withLock(\.failedRounds) }
+
+    /// The server's error, once the outage has lasted long enough for a handover.
+    var lastingProblem: String? { results.withLock { $0.failedRounds >= Self.failureThreshold ? $0.error : nil } }
+
+    /// Whether a check is in progress.
+    var isRunning: Bool { results.withLock(\.isRunning) }
+
     /// Counts a round, and starts a check if one is due. It does not wait for the check.
-    /// - Returns: the server's status according to the earlier checks.
-    func round() -> Status {
-        let (status, isDue) = state.withLock { state in
-            state.roundsSinceStart += 1
-            state.roundsWithoutSuccess? += 1
-            let status: Status =
-                switch state.roundsWithoutSuccess {
-                case nil: state.hasPassed ? .available : .unknown
-                case let rounds?:
-                    rounds < Self.failureThreshold ? .unknown : .unavailable(state.error ?? "it does not answer")
-                }
-            let isDue = !state.isRunning && state.roundsSinceStart >= interval
-            if isDue {
-                state.isRunning = true
-                state.roundsSinceStart = 0
-                state.roundsWithoutSuccess = state.roundsWithoutSuccess ?? 0
-            }
-            return (status, isDue)
+    func round() {
+        let responses = probe.responses()
+        let isDue = results.withLock { results in
+            let isSilent = results.isRunning && responses == results.responses
+            results.responses = responses
+            results.roundsSinceStart += 1
+            results.failedRounds = isSilent || results.error != nil ? results.failedRounds + 1 : 0
+            if results.failedRounds >= Self.failureThreshold { results.error = results.error ?? "it does not answer" }
+            guard !results.isRunning, results.roundsSinceStart >= interval else { return false }
+            results.isRunning = true
+            results.roundsSinceStart = 0
+            return true
         }
         // The task is unstructured, because a driver's call cannot be cancelled, and the caller must not wait for it.
         if isDue { Task { await runCheck() } }
-        return status
     }
 
     /// Discards the results of earlier checks. Call this when no round will follow for a while.
-    func reset() {
-        state.withLock { $0 = State(isRunning: $0.isRunning, roundsWithoutSuccess: $0.isRunning ? 0 : nil) }
-    }
-
-    /// Whether a check is in progress.
-    var isRunning: Bool { state.withLock { $0.isRunning } }
+    func reset() { results.withLock { $0 = Results(isRunning: $0.isRunning) } }
 
     private func runCheck() async {
+        let start = ContinuousClock.now
         var problem: String?
-        do { try await check() } catch { problem = "\(error)" }
-        state.withLock { state in
-            state.isRunning = false
-            state.error = problem
-            state.hasPassed = problem == nil
-            state.roundsWithoutSuccess = problem == nil ? nil : state.roundsWithoutSuccess ?? 0
+        do { try await probe.check() } catch { problem = (error as? DependencyUnavailable)?.reason ?? "\(error)" }
+        let isSlow = problem == nil && .now - start >= Self.slowThreshold.duration
+        results.withLock { results in
+            results.isRunning = false
+            results.error = problem
+            results.hasPassed = problem == nil
+            results.slowChecks = isSlow ? results.slowChecks + 1 : 0
+            if problem == nil { results.failedRounds = 0 }
         }
     }
 }

@@ -45,7 +45,7 @@ struct Consumer: Sendable {
             }
         }
         await cancelQueries()
-        await requeueRemaining()
+        await requeueRemaining(broker.quarantine)
         await withdraw()
         try? await lease?.storeRelease()
         await connection.stop()
@@ -74,10 +74,10 @@ struct Consumer: Sendable {
 
     /// Republishes the unhandled messages that ``DeliveryBuffer/close()`` has kept, and then marks the originals as
     /// handled.
-    private func requeueRemaining() async {
+    private func requeueRemaining(_ quarantine: Quarantine) async {
         let remaining = buffer.takeRemaining()
         let copies = remaining.filter { !subscription.isQuery || $0.isFreshQuery }
-            .map { Quarantine.isNeeded(for: $0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
+            .map { quarantine.isNeeded(for: $0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
         if !copies.isEmpty, (try? await publisher.publish(copies)) != nil { _ = buffer.finish(remaining) }
     }
 }

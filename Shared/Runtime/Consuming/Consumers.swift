@@ -89,7 +89,7 @@ struct Consumers: Service, CustomStringConvertible {
         let healthQueues = plan.subscriptions.map(\.queue).filter(
             HealthReporter.allCases.map(QueueName.health).contains)
         return healthQueues.map(access.inspector.majorityJob) + [
-            access.topologyJob, access.bindingsJob, access.missingPartsJob, access.quarantineJob,
+            access.topologyJob, access.bindingsJob, access.missingPartsJob, access.quarantineJob, access.loginJob,
             DependencyWatch(plan: plan, broker: access).job, access.watchdog.job(limit: plan.hangLimit, service),
         ]
     }

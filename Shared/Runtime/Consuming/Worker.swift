@@ -62,13 +62,14 @@ struct Worker: Sendable {
             // Messages that may crash the process go to quarantine first, except in a queue with a lease, where they
             // must keep their position.
             let hasQuarantine = !subscription.isQuery && subscription.lease == nil
-            let suspects = hasQuarantine ? batch.filter { $0.requeueCount >= Quarantine.maxRequeues } : []
+            let requeueLimit = broker.quarantine.requeueLimit
+            let suspects = hasQuarantine ? batch.filter { $0.requeueCount >= requeueLimit } : []
             if !suspects.isEmpty {
                 try await consumer.publisher.publish(broker.quarantine.admit(suspects))
                 finish(suspects)
                 telemetry.handled(suspects.count, within: ContinuousClock.now - start)
             }
-            let batch = suspects.isEmpty ? batch : batch.filter { $0.requeueCount < Quarantine.maxRequeues }
+            let batch = suspects.isEmpty ? batch : batch.filter { $0.requeueCount < requeueLimit }
             if batch.isEmpty { return }
             var fresh = subscription.isQuery ? batch.filter(\.isFreshQuery) : batch
             var trace = service.tracer.map { BatchTrace(fresh, from: subscription.queue, $0) }
@@ -128,9 +129,7 @@ struct Worker: Sendable {
                 service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])
                 let limit = subscription.lease == nil ? Self.maxHoldTime : Self.maxHoldTimeWithLease
                 if ContinuousClock.now - start > limit { throw unavailable }
-                try await cancelWhenGracefulShutdown { [attempt] in
-                    try await Task.sleep(for: min(Backoff.delay(attempt), .seconds(5)))
-                }
+                try await cancelWhenGracefulShutdown { [attempt] in try await backOff(after: attempt) }
                 attempt += 1
                 if subscription.isQuery, !batch.contains(where: \.isFreshQuery) {
                     // All queries have expired. The problem is cleared, or the replica would stay unready until the
@@ -150,6 +149,14 @@ struct Worker: Sendable {
                 return dispositions
             }
         }
+    }
+
+    /// Waits before the next attempt. The wait ends early when the server recovers.
+    private func backOff(after attempt: Int) async throws {
+        let end = ContinuousClock.now + min(Backoff.delay(attempt), .seconds(5))
+        var isUnavailable: Bool { service.health.server?.state.problem != nil }
+        guard isUnavailable else { return try await Task.sleep(until: end, clock: .continuous) }
+        repeat { try await Task.sleep(for: .milliseconds(200)) } while isUnavailable && .now < end
     }
 
     /// Requeues the subscription's messages. ``DependencyWatch`` resumes consuming when the dependency is available

@@ -13,6 +13,8 @@ import Metrics
 final class Quarantine: Sendable {
     /// The number of requeues after which a message is quarantined.
     static let maxRequeues = 3
+    /// The limit after an outage. It stays below the 20 requeues after which RabbitMQ 4 drops a message by default.
+    private static let maxRequeuesAfterOutage = 15
 
     private let service: ServiceContext
     private let wakeups: AsyncStream<Void>
@@ -29,9 +31,15 @@ final class Quarantine: Sendable {
         (wakeups, wakeupContinuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
+    /// The number of requeues from which this replica suspects a message.
+    ///
+    /// The broker also counts the requeues that outages cause, so a replica that has just seen an outage accepts more
+    /// requeues. If such a message does crash the replica, the next process has seen no outage, and suspects it.
+    var requeueLimit: Int { service.health.hadRecentOutage ? Self.maxRequeuesAfterOutage : Self.maxRequeues }
+
     /// Whether to quarantine a message instead of handling it.
-    static func isNeeded(for delivery: Delivery) -> Bool {
-        delivery.requeueCount >= maxRequeues && Topology.isGuarded(delivery.queue)
+    func isNeeded(for delivery: Delivery) -> Bool {
+        delivery.requeueCount >= requeueLimit && Topology.isGuarded(delivery.queue)
     }
 
     /// Returns the copies to publish for messages that were requeued often. A copy goes to the quarantine, or back to

@@ -33,7 +33,8 @@ package struct DependencyUnavailable: Error, CustomStringConvertible {
         self.reason = "\(reason)"
     }
 
-    package var description: String { "\(name) is unavailable: \(reason)" }
+    /// The drivers' errors already begin with the server's name.
+    package var description: String { reason.hasPrefix(name) ? reason : "\(name) is unavailable: \(reason)" }
 }
 
 extension Disposition {

@@ -1,9 +1,10 @@
 import CarameloContract
 import CarameloLocking
 import Logging
+import Metrics
 
-/// The health of a replica: its problems, warnings and stalled queues. `/readyz`, the metrics `caramelo_ready` and
-/// `caramelo_stalled`, and the replies to health queries all show this state.
+/// The health of a replica: its server's state, and its problems, warnings and stalled queues. `/readyz`, the metrics
+/// and the replies to health queries all show this state.
 package final class Health: Sendable {
     private struct Entry {
         let error: String
@@ -19,6 +20,9 @@ package final class Health: Sendable {
     private let entries = Locked(["service": Entry(error: "starting")])
     private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
     private let warningsByPart = Locked<[String: String]>([:])
+    private let prober = Locked<Prober?>(nil)
+    private let lastOutage = Locked<ContinuousClock.Instant?>(nil)
+    private let lostConnections = Locked(0)
     private let id = MessageID.random()
     private let start = ContinuousClock.now
     private let missing: MissingParts
@@ -29,6 +33,21 @@ package final class Health: Sendable {
         self.logger = logger
     }
 
+    /// The service's server; `nil` if the service has no probe, or before the probe's first result.
+    var server: (name: String, state: ServerState)? {
+        guard let prober = prober.withLock({ $0 }), let state = prober.state else { return nil }
+        return (prober.probe.name, state)
+    }
+
+    func observe(_ server: Prober?) { prober.withLock { $0 = server } }
+
+    /// Whether the broker or the service's server has failed within the last minute.
+    var hadRecentOutage: Bool { lastOutage.withLock { $0.map { .now - $0 < .seconds(60) } ?? false } }
+
+    func recordOutage() { lastOutage.withLock { $0 = .now } }
+
+    func recordLostConnection() { lostConnections.withLock { $0 += 1 } }
+
     /// Records and logs a condition that an operator should correct, but that leaves the replica working and ready.
     /// `nil` clears the warning.
     package func warn(_ part: String, _ warning: String?) {
@@ -36,6 +55,7 @@ package final class Health: Sendable {
             defer { warnings[part] = warning }
             return warnings[part]
         }
+        Gauge(label: "caramelo.warning", dimensions: [("part", part)]).record(warning == nil ? 0 : 1)
         if warning == before { return }
         guard let warning else { return logger.info("restriction lifted", metadata: ["part": "\(part)"]) }
         logger.warning("working with a restriction", metadata: ["part": "\(part)", "error": "\(warning)"])
@@ -71,7 +91,9 @@ package final class Health: Sendable {
 
     /// A line for each problem; empty if the service is ready.
     package var report: [String] {
-        problems().map { "\($0.part): \($0.error)" } + missing.required.map { "topology: \($0.absence)" }
+        var lines = problems().map { "\($0.part): \($0.error)" }
+        if let server, let problem = server.state.problem { lines.insert("\(server.name): \(problem)", at: 0) }
+        return lines + missing.required.map { "topology: \($0.absence)" }
     }
 
     /// The reported problems that have lasted for at least `age`, sorted by component.
@@ -100,8 +122,10 @@ package final class Health: Sendable {
     /// This replica's id and counters, from which a reader of two health replies computes its rates.
     var replica: ServiceHealth.Replica {
         let handled = workloads.withLock { $0 }.map { ($0.subscription.queue, $0.workload.handledCount) }
-        return ServiceHealth.Replica(
+        var replica = ServiceHealth.Replica(
             id: id, uptime: Int((.now - start) / .milliseconds(1)), handled: Dictionary(handled, uniquingKeysWith: +))
+        replica.lostConnections = lostConnections.withLock { $0 }
+        return replica
     }
 
     func workload(of queue: String) -> Workload? {

@@ -1,4 +1,3 @@
-import CarameloConnections
 import CarameloContract
 import CarameloLocking
 
@@ -8,22 +7,27 @@ private struct HealthResponder: Sendable {
     let reporter: HealthReporter
     let service: ServiceContext
     let dependency: String
-    let check: @Sendable (inout ServiceHealth) async throws -> Void
+    let check: SharedHealthCheck
 
-    /// The time limit for the checks, so that a frozen server or a slow broker cannot hold up the reply.
+    /// The time limit for counting the queues, so that a slow broker cannot hold up the reply.
     private static let timeout = Duration.seconds(2)
     /// Newer problems are not reported. Brief problems are normal, for example while a new replica opens its
     /// connections.
     private static let minProblemAge = Duration.seconds(2)
 
-    /// One check serves all waiting queries. Otherwise they would pile up while a frozen server delays each check.
     func handle(_ queries: [Received<HealthQuery>]) async -> [Disposition] {
+        // Only samplers set this field.
+        if queries.contains(where: { $0.message.omitsQueues != nil }) { service.shutdownNotice.recordSample() }
         async let queues = queries.allSatisfy { $0.message.omitsQueues == true } ? [] : queueCounts()
         var health = await checked()
         health.queues = await queues
-        health.replica = service.health.replica
+        var replica = service.health.replica
+        replica.isStopping = service.shutdownNotice.isStopping
+        health.replica = replica
         health.currency = service.settings.currency.code
+        let isStarting = replica.uptime < ServiceHealth.stallSeconds * 1_000
         let problems = service.health.problems(olderThan: Self.minProblemAge)
+            .filter { !isStarting || $0.error != ConnectionMonitor.notConnectedYet }
         health.problems = problems.isEmpty ? nil : problems
         let warnings = service.health.warnings
         health.warnings = warnings.isEmpty ? nil : warnings
@@ -35,18 +39,24 @@ private struct HealthResponder: Sendable {
     }
 
     private func checked() async -> ServiceHealth {
+        if let problem = service.health.server?.state.problem { return failed(problem) }
         do {
-            return try await withTimeout(Self.timeout) {
-                var health = ServiceHealth(of: reporter)
-                try await check(&health)
-                return health
+            var health = try await check.result() ?? unchecked
+            if service.health.server?.state == .slow, !health.dependencies.isEmpty {
+                health.dependencies[0].isSlow = true
             }
-        } catch is TimedOut {
-            return failed("it does not answer")
+            return health
         } catch {
-            if Task.isCancelled { return failed("the service is stopping") }
             return failed((error as? DependencyUnavailable)?.reason ?? "\(error)")
         }
+    }
+
+    private var unchecked: ServiceHealth {
+        var health = ServiceHealth(of: reporter)
+        guard reporter.hasServer else { return health }
+        health.dependencies = [ServiceHealth.Dependency(dependency, problem: nil, note: "the check has timed out")]
+        health.dependencies[0].isSlow = true
+        return health
     }
 
     private func failed(_ problem: String) -> ServiceHealth {
@@ -79,13 +89,18 @@ extension Subscription {
 
     /// Replies to the service's `query.health.SERVICE`.
     /// - Parameters:
-    ///   - dependency: the name that is reported as failed if `check` throws or takes more than 2 s.
+    ///   - dependency: the server's name in the reply.
     ///   - check: adds the state of the service's dependencies and its pending work to the reply.
     package init(
         healthOf reporter: HealthReporter, _ service: ServiceContext, dependency: String,
         check: @escaping @Sendable (inout ServiceHealth) async throws -> Void
     ) {
-        let responder = HealthResponder(reporter: reporter, service: service, dependency: dependency, check: check)
+        let shared = SharedHealthCheck {
+            var health = ServiceHealth(of: reporter)
+            try await check(&health)
+            return health
+        }
+        let responder = HealthResponder(reporter: reporter, service: service, dependency: dependency, check: shared)
         let handler = Handler(RouteTable.route(of: reporter), isForBatches: true, isDefault: false, responder.handle)
         self.init(QueueName.health(of: reporter), handlers: [handler], batchLimit: 16)
         needsDependency = false

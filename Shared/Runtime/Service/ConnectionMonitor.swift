@@ -24,6 +24,7 @@ final class ConnectionMonitor: Sendable {
     private let telemetry: Telemetry
     private let state = Locked<(isOpen: Bool, failingSince: ContinuousClock.Instant?, error: String)>((false, nil, ""))
 
+    static let notConnectedYet = "not connected yet"
     /// How long the connection must fail before ``outage`` reports the failure: two connection attempts at the longest
     /// backoff.
     private static let minOutage = ServiceContext.maxBackoff * 2
@@ -41,9 +42,11 @@ final class ConnectionMonitor: Sendable {
         }
         self.logger = logger
         guard kind != .auxiliary else { return }
-        health.report(name, "not connected yet")
+        health.report(name, Self.notConnectedYet)
         telemetry.blocked(kind == .essential ? name : "consume", false)
     }
+
+    var isOpen: Bool { state.withLock(\.isOpen) }
 
     /// The connection's error, if the connection has been closed for longer than a restart of the broker would explain.
     var outage: String? {
@@ -79,6 +82,10 @@ final class ConnectionMonitor: Sendable {
         let before = state.withLock { state in
             defer { state = (false, state.failingSince ?? .now, error.description) }
             return state
+        }
+        if kind != .auxiliary {
+            health.recordOutage()
+            if before.isOpen { health.recordLostConnection() }
         }
         switch kind {
         case .essential:

@@ -26,6 +26,7 @@ package struct ServiceContext: Sendable {
     let broker = BrokerSlot()
     let clientConnections = ClientConnections()
     let refusals = RefusalLog()
+    let shutdownNotice = ShutdownNotice()
     let hangingListeners = HangingListeners()
     /// `nil` if tracing is disabled.
     let tracer: MessageTracer?
@@ -64,6 +65,7 @@ package struct ServicePlan: Sendable {
     let subscriptions: [Subscription]
     let prepare: @Sendable () async throws -> Void
     let probe: ServerProbe?
+    let recheck: @Sendable () async throws -> Void
     let jobs: @Sendable (BrokerAccess) -> [BackgroundJob]
     let finish: @Sendable (BrokerAccess) async -> Void
     let pages: Pages?
@@ -72,8 +74,9 @@ package struct ServicePlan: Sendable {
     /// - Parameters:
     ///   - subscriptions: the queues to consume.
     ///   - prepare: is repeated until it succeeds. Consuming starts only afterwards.
-    ///   - probe: checks that this replica can reach its server. Without a probe, `prepare` serves as the check when a
-    ///     handler is stuck.
+    ///   - probe: determines the state of the service's server.
+    ///   - recheck: is called while a handler is stuck although the probe passes. If it throws, the replica leaves
+    ///     that handler's queue to the other replicas.
     ///   - jobs: returns the background jobs, which run from the end of `prepare` until after `finish`.
     ///   - finish: is called after the last handler has ended, before the connections are closed.
     ///   - pages: serves web pages on the operations port.
@@ -81,13 +84,15 @@ package struct ServicePlan: Sendable {
     ///     wait in a handler (a database statement may take 30 s).
     package init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
-        probe: ServerProbe? = nil, jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
+        probe: ServerProbe? = nil, recheck: @escaping @Sendable () async throws -> Void = {},
+        jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
         finish: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
         pages: Pages? = nil, hangLimit: Duration = .seconds(300)
     ) {
         self.subscriptions = subscriptions
         self.prepare = prepare
         self.probe = probe
+        self.recheck = recheck
         self.jobs = jobs
         self.finish = finish
         self.pages = pages
@@ -137,6 +142,7 @@ package func runService(
             : (context.tracer.map { [.init(service: $0.exporter)] } ?? []) + [
                 .init(service: OperationsPort.server(context, pages: plan.pages, opened: opened)),
                 .init(service: Consumers(plan: plan, service: context, after: opening)),
+                .init(service: context.shutdownNotice),
             ]
         var groupLogger = context.logger
         groupLogger.logLevel = .error

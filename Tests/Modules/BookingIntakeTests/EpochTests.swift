@@ -120,7 +120,7 @@ struct EpochTests {
                 RoutingKey.queryBookings, #"{"status": "confirmed", "after": "\#(first.next ?? "")"}"#,
                 as: BookingList.self)
             #expect(first.bookings.count == 1 && second.bookings.count == 1 && second.next == nil)
-            #expect(try await intake.store.pendingBookings(within: .seconds(60))?.count == 1)
+            #expect(try await intake.store.health(timeout: .hang).pending?.count == 1)
             #expect(try await intake.store.stuck(from: 0, olderThan: .seconds(-60)).map(\.number) == [last + 1])
             #expect(try await intake.store.lowestPending(from: 0) == last + 1 - 10_000)
             try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "juan@example.com"}"#))

@@ -37,12 +37,12 @@ struct RefusedEventTests {
     func attempts() async throws {
         try await Intake.with { intake in
             for id in ["a", "b", "a", "c", "d"] { try await intake.handle(refusal(id)) }
-            #expect(try await intake.store.health().refusals?.map(\.routingKey) == ["shop-7.confirmed"])
+            #expect(try await intake.store.health(timeout: .hang).refusals?.map(\.routingKey) == ["shop-7.confirmed"])
             #expect(try await attempt(intake, isAccepted: false) == ["a"])
             #expect(try await attempt(intake, isAccepted: false) == ["b"])
             #expect(try await attempt(intake, isAccepted: true).sorted() == ["a", "b", "c", "d"])
             #expect(try await attempt(intake, isAccepted: true) == [])
-            #expect(try await intake.store.health().refusals == nil)
+            #expect(try await intake.store.health(timeout: .hang).refusals == nil)
         }
     }
 

@@ -10,6 +10,9 @@ import Testing
 
         let behavior = Mutex(Behavior.healthy)
         let checks = Mutex(0)
+        let responses = Mutex(0)
+
+        var probe: ServerProbe { ServerProbe("server", responses: { self.responses.withLock { $0 } }, check: check) }
 
         func check() async throws {
             checks.withLock { $0 += 1 }
@@ -21,52 +24,54 @@ import Testing
     private let server = Server()
 
     /// Runs rounds. Each check ends before the next round, unless the server is silent.
-    private func rounds(_ count: Int, of prober: Prober, while behavior: Server.Behavior) async throws -> [Prober
-        .Status]
-    {
+    /// - Returns: the server's problem after each round.
+    @discardableResult
+    private func rounds(_ count: Int, of prober: Prober, while behavior: Server.Behavior) async throws -> [String?] {
         server.behavior.withLock { $0 = behavior }
-        var statuses: [Prober.Status] = []
-        for _ in 0...count {
+        var problems: [String?] = []
+        for _ in 0..<count {
+            prober.round()
             while behavior != .silent, prober.isRunning { try await Task.sleep(for: .milliseconds(1)) }
-            if statuses.count < count { statuses.append(prober.round()) }
+            problems.append(prober.state?.problem)
         }
-        return statuses
+        return problems
     }
 
-    @Test("a server is unavailable after three rounds of failures, and available after one success")
+    @Test("an error makes a server unavailable at once, but causes a handover only after three further rounds")
     func refusing() async throws {
-        let prober = Prober(interval: 1, check: server.check)
-        #expect(try await rounds(2, of: prober, while: .healthy) == [.unknown, .available])
-        #expect(
-            try await rounds(4, of: prober, while: .refusing)
-                == [.available, .unknown, .unknown, .unavailable("refused")])
-        #expect(try await rounds(2, of: prober, while: .healthy) == [.unavailable("refused"), .available])
+        let prober = Prober(server.probe)
+        #expect(prober.state == nil)
+        #expect(try await rounds(3, of: prober, while: .refusing) == ["refused", "refused", "refused"])
+        #expect(prober.lastingProblem == nil)
+        try await rounds(1, of: prober, while: .refusing)
+        #expect(prober.lastingProblem == "refused")
+        try await rounds(1, of: prober, while: .healthy)
+        #expect(prober.state == .working && prober.lastingProblem == nil)
     }
 
-    @Test("a server that hangs is also unavailable after three rounds, and is checked only once")
+    @Test("a server that hangs is unavailable after three rounds, and is checked only once")
     func silent() async throws {
-        let prober = Prober(interval: 1, check: server.check)
-        #expect(
-            try await rounds(4, of: prober, while: .silent)
-                == [.unknown, .unknown, .unknown, .unavailable("it does not answer")])
-        _ = try await rounds(0, of: prober, while: .healthy)
-        #expect(server.checks.withLock { $0 } == 1)
-        #expect(prober.round() == .available)
+        let prober = Prober(server.probe)
+        #expect(try await rounds(4, of: prober, while: .silent) == [nil, nil, nil, "it does not answer"])
+        #expect(prober.lastingProblem != nil && server.checks.withLock { $0 } <= 1)
+        #expect(try await rounds(1, of: prober, while: .healthy) == [nil])
     }
 
-    @Test("a single failure does not make the server unavailable")
-    func blip() async throws {
-        let prober = Prober(interval: 1, check: server.check)
-        var statuses: [Prober.Status] = []
-        for behavior in [Server.Behavior.refusing, .healthy, .refusing, .healthy, .healthy] {
-            statuses += try await rounds(1, of: prober, while: behavior)
+    @Test("a server that responds to other requests is only slow, however long the check takes")
+    func slow() async throws {
+        let prober = Prober(server.probe)
+        try await rounds(1, of: prober, while: .healthy)
+        for _ in 1...10 {
+            try await rounds(2, of: prober, while: .silent)
+            server.responses.withLock { $0 += 1 }
         }
-        #expect(statuses == [.unknown, .unknown, .available, .unknown, .available])
+        #expect(prober.state == .slow && prober.lastingProblem == nil)
+        try await rounds(1, of: prober, while: .healthy)
     }
 
     @Test("an expensive check runs only in some rounds")
     func interval() async throws {
-        _ = try await rounds(10, of: Prober(interval: 5, check: server.check), while: .healthy)
+        try await rounds(10, of: Prober(server.probe, interval: 5), while: .healthy)
         #expect(server.checks.withLock { $0 } == 2)
     }
 }

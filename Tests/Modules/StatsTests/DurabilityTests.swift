@@ -29,11 +29,12 @@ struct DurabilityTests {
     private func warnings(_ server: ExtraServer, login: String = "") async throws -> [String] {
         let lines = Lines()
         let address = try RedisAddress(url: "redis://\(login)127.0.0.1:\(server.port)")
-        await DurabilityCheck(address: address, logger: Logger(label: "tests") { _ in Recorder(lines: lines) }).check()
+        try await DurabilityCheck(address: address, logger: Logger(label: "tests") { _ in Recorder(lines: lines) })
+            .logRisks()
         return lines.all.withLock { $0 }
     }
 
-    @Test("is read by CONFIG or else by INFO, and is reported as unknown if neither is allowed")
+    @Test("is read by INFO or else by CONFIG, and is reported as unknown if neither is allowed")
     func asked() async throws {
         let server = try await ExtraServer.redis(["--appendonly", "yes"])
         let redis = RedisConnection(address: try RedisAddress(url: "redis://127.0.0.1:\(server.port)"))
@@ -48,7 +49,7 @@ struct DurabilityTests {
         _ = try await redis.command("CONFIG", "SET", "appendonly", "no")
         for login in ["", "hosted:secret@"] {
             let found = try await warnings(server, login: login)
-            #expect(found == wanted.map { "Redis may lose the statistics, which are then rebuilt: " + $0 })
+            #expect(found == wanted.map { "Redis may lose the statistics: " + $0 })
         }
     }
 }

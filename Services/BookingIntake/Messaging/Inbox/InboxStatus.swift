@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 
-/// A summary of the commands in the inbox, for ``InboxMonitor`` and the health check.
+/// A summary of the commands in the inbox, for ``InboxMonitor``.
 struct InboxStatus: Sendable {
     var commands = 0
     var oldestSeconds = 0
@@ -63,16 +63,27 @@ extension BookingStore {
     /// The command that has waited longest for its execution; `nil` if there is none. Commands that wait for a booking
     /// or a predecessor are ignored.
     func oldestDueCommand() async throws -> ServiceHealth.Waiting? {
-        try await run(
-            """
-            SELECT number::text AS id, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM (
-                SELECT number, greatest(stored_at, not_before) AS since FROM inbox WHERE state IN ('due', 'done')
-                UNION ALL
-                SELECT number, stored_at FROM inbox
-                WHERE state NOT IN ('due', 'done') AND state IN ('retry', 'schedules')) i
-            ORDER BY since, number LIMIT 1
-            """
-        ).first.map { ServiceHealth.Waiting(count: nil, since: try $0.time("since_ms"), oldest: try $0.string("id")) }
+        try .init(oldestDueCommand: try await run(.oldestDueCommand))
+    }
+}
+
+extension PostgresStatement {
+    static let oldestDueCommand: PostgresStatement = """
+        SELECT number::text AS id, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM (
+            SELECT number, greatest(stored_at, not_before) AS since FROM inbox WHERE state IN ('due', 'done')
+            UNION ALL
+            SELECT number, stored_at FROM inbox
+            WHERE state NOT IN ('due', 'done') AND state IN ('retry', 'schedules')) i
+        ORDER BY since, number LIMIT 1
+        """
+
+    static let avoidBitmapScans: PostgresStatement = "SELECT set_config('enable_bitmapscan', 'off', true)"
+}
+
+extension ServiceHealth.Waiting {
+    init?(oldestDueCommand rows: PostgresRows) throws(PostgresError) {
+        guard let row = rows.first else { return nil }
+        self.init(count: nil, since: try row.time("since_ms"), oldest: try row.string("id"))
     }
 }
 
@@ -80,5 +91,5 @@ extension PostgresConnection {
     /// Disables bitmap scans for the current transaction. The planner statistics of the inbox are always outdated, so
     /// PostgreSQL expects few rows and prefers a bitmap scan. That would sort a whole backlog for each claim. It would
     /// also visit deleted rows until the next vacuum, whereas an index scan marks their index entries as dead.
-    func avoidBitmapScans() { enqueue("SELECT set_config('enable_bitmapscan', 'off', true)") }
+    func avoidBitmapScans() { enqueue(.avoidBitmapScans) }
 }

@@ -126,18 +126,21 @@ extension BookingStore {
         }
     }
 
+}
+
+extension PostgresStatement {
     /// The 20 keys that have been refused for the longest time.
-    func refusals() async throws -> [ServiceHealth.Refusal] {
-        try await run(
-            """
-            SELECT exchange, routing_key, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM refused_keys
-            ORDER BY since LIMIT 20
-            """
-        ).map {
-            ServiceHealth.Refusal(
-                exchange: try $0.string("exchange"), routingKey: try $0.string("routing_key"),
-                since: try $0.time("since_ms"))
-        }
+    static let refusals: PostgresStatement = """
+        SELECT exchange, routing_key, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM refused_keys
+        ORDER BY since LIMIT 20
+        """
+}
+
+extension ServiceHealth.Refusal {
+    init(_ row: PostgresRow) throws(PostgresError) {
+        self.init(
+            exchange: try row.string("exchange"), routingKey: try row.string("routing_key"),
+            since: try row.time("since_ms"))
     }
 }
 

@@ -5,7 +5,7 @@ import CarameloPostgres
 /// numbers.
 extension BookingStore {
     /// The maximum range of booking numbers that one statement scans.
-    private static let scanSize = 100_000
+    fileprivate static let scanSize = 100_000
 
     /// A lower bound for the numbers of all pending bookings: the number of the oldest pending booking, if the scan
     /// finds it. The scan stops 10,000 numbers before the last booking, where transactions may still be inserting rows.
@@ -34,33 +34,6 @@ extension BookingStore {
         return lowest
     }
 
-    /// The oldest pending booking, and the number of pending bookings if a single statement can count them.
-    /// - Returns: `nil` if `timeLimit` passes before the scan finds a pending booking or reaches the last booking.
-    func pendingBookings(within timeLimit: Duration) async throws -> ServiceHealth.Waiting? {
-        let deadline = ContinuousClock.now + timeLimit
-        let last = try await lastBooking()
-        var start = try await run("SELECT pending FROM checkpoints")[0].int("pending")
-        repeat {
-            let end = start + Self.scanSize
-            let rows = try await run(
-                """
-                SELECT request_id, (date_part('epoch', accepted_at) * 1000)::bigint AS accepted_ms, p.count
-                FROM (
-                    SELECT min(number) AS oldest, count(*) FROM bookings
-                    WHERE number >= \(start) AND number < \(end) AND status = 'pending') p
-                JOIN bookings ON number = p.oldest
-                """)
-            if let row = rows.first {
-                return ServiceHealth.Waiting(
-                    count: end > last ? try row.int("count") : nil, since: try row.time("accepted_ms"),
-                    oldest: try row.string("request_id"))
-            }
-            if end > last { return ServiceHealth.Waiting(count: 0, since: nil) }
-            start = try await firstBooking(from: end) ?? end
-        } while ContinuousClock.now < deadline
-        return nil
-    }
-
     /// Up to 500 bookings that have been pending for longer than `age`, oldest first.
     func stuck(from number: Int, olderThan age: Duration) async throws -> [StoredBooking] {
         var next = number
@@ -76,5 +49,30 @@ extension BookingStore {
             if !found.isEmpty { return found }
         }
         return []
+    }
+}
+
+extension PostgresStatement {
+    /// Counts the pending bookings among a limited number of rows, and selects the oldest.
+    static let pendingBookings: PostgresStatement = """
+        SELECT p.count, p.scanned < \(constant: BookingStore.scanSize) AS is_complete, request_id,
+            \(milliseconds: "accepted_at") AS accepted_ms
+        FROM (
+            SELECT count(*) AS scanned, count(*) FILTER (WHERE status = 'pending'),
+                min(number) FILTER (WHERE status = 'pending') AS oldest
+            FROM (
+                SELECT number, status FROM bookings WHERE number >= (SELECT pending FROM checkpoints)
+                ORDER BY number LIMIT \(constant: BookingStore.scanSize)) b) p
+        LEFT JOIN bookings ON number = p.oldest
+        """
+}
+
+extension ServiceHealth.Waiting {
+    /// Returns `nil` if the scan has neither found a pending booking nor reached the last booking.
+    init?(pendingBookings row: PostgresRow) throws(PostgresError) {
+        let count = try row.bool("is_complete") ? try row.int("count") : nil
+        let oldest = try row.optionalString("request_id")
+        if count == nil, oldest == nil { return nil }
+        self.init(count: count, since: try row.optionalTime("accepted_ms"), oldest: oldest)
     }
 }

@@ -78,7 +78,8 @@ struct BookingStore: Sendable {
         }
     }
 
-    private func checkingAvailability<T>(lockWait: Duration? = nil, _ body: () async throws -> T) async throws -> T {
+    /// Runs `body` in the current epoch, and converts the driver's errors as ``inTransaction(lockWait:_:)`` describes.
+    func checkingAvailability<T>(lockWait: Duration? = nil, _ body: () async throws -> T) async throws -> T {
         do {
             return try await inEpoch(body)
         } catch let error as PostgresError where error.isLockTimeout && lockWait != nil {

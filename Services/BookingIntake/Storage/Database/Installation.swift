@@ -25,7 +25,10 @@ extension BookingStore {
 
     /// - Throws: ``DependencyUnavailable`` if the database has another currency than this replica.
     func requireOwnCurrency() async throws {
-        let stored = try await run("SELECT \(.currency) AS currency")[0].string("currency")
+        try requireOwnCurrency(stored: try await run("SELECT \(.currency) AS currency")[0].string("currency"))
+    }
+
+    func requireOwnCurrency(stored: String) throws {
         if stored == sale.currency.code { return }
         let problem = "the amounts in the database are in \(stored), but \(Currency.variable) is \(sale.currency)"
         throw DependencyUnavailable("PostgreSQL", CurrencyMismatch(description: problem))

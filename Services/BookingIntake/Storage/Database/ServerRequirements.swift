@@ -62,12 +62,15 @@ struct ServerRequirements: Sendable {
 }
 
 extension BookingStore {
-    /// Reports a shortage of connections and unmet requirements to the log and the health check.
+    /// Reports a shortage of connections, a refused login and unmet requirements to the log and the health check.
     func serverChecks(_ health: Health) -> [BackgroundJob] {
         [
             BackgroundJob("connection check", every: .seconds(10), startsAtOnce: true) {
                 await pool.checkConnectionLimit()
-                health.warn("database connections", pool.shortage?.description)
+                let failure = pool.shortage
+                let isLimit = failure?.code == .connectionLimit
+                health.warn("database connections", isLimit ? failure?.description : nil)
+                health.warn(loginTo: "PostgreSQL", isLimit ? nil : failure?.message)
             },
             BackgroundJob("database settings", every: .seconds(60), startsAtOnce: true) {
                 let requirements = try await ServerRequirements(of: self)

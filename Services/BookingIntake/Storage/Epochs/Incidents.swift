@@ -40,14 +40,19 @@ struct Incidents: Sendable {
 }
 
 extension BookingStore {
-    func incidents() async throws -> Incidents {
-        let rows = try await run(
-            """
-            SELECT cause, (date_part('epoch', began_at) * 1000)::bigint AS began_ms,
-                (date_part('epoch', complete_until) * 1000)::bigint AS complete_ms,
-                (date_part('epoch', loss_seen_at) * 1000)::bigint AS loss_ms
-            FROM epochs ORDER BY epoch DESC LIMIT 100
-            """)
+    func incidents() async throws -> Incidents { try Incidents(try await run(Incidents.query)) }
+}
+
+extension Incidents {
+    static let query: PostgresStatement = """
+        SELECT cause, (date_part('epoch', began_at) * 1000)::bigint AS began_ms,
+            (date_part('epoch', complete_until) * 1000)::bigint AS complete_ms,
+            (date_part('epoch', loss_seen_at) * 1000)::bigint AS loss_ms
+        FROM epochs ORDER BY epoch DESC LIMIT 100
+        """
+
+    /// - Parameter rows: the result of ``query``.
+    init(_ rows: PostgresRows) throws(PostgresError) {
         var loss: Incidents.Incident?
         var replacement: Incidents.Incident?
         for row in rows {
@@ -59,6 +64,6 @@ extension BookingStore {
                 replacement = Incidents.Incident(noticedAt: try row.time("began_ms"), completeUntil: completeUntil)
             }
         }
-        return Incidents(loss: loss, replacement: replacement)
+        self.init(loss: loss, replacement: replacement)
     }
 }

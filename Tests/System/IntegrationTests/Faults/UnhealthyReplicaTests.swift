@@ -71,6 +71,24 @@ struct UnhealthyReplicaTests {
         }
     }
 
+    @Test("a request that outages have requeued repeatedly is not quarantined")
+    func requeues() async throws {
+        try await TestSystem.with(["pricing"], hasBrokerUsers: false) { system in
+            let (replica, address) = try await startCutOff("booking-intake", .silent, system)
+            try await system.client.publish(ClientMessage("booking.request", SampleRequest().body), timeout: .hang)
+            // These consumers stand for other replicas, each of which receives the request and withdraws.
+            for _ in 1...3 {
+                var other = try RawChannel(system.amqpURL)
+                try other.consume(QueueName.requests)
+                try other.holdNext()
+                other.close()
+            }
+            address.setSilent(false)
+            try await eventually("it is confirmed") { try await system.bookings("status = 'confirmed'") == 1 }
+            #expect(!replica.logged.contains("quarantining messages"))
+        }
+    }
+
     @Test("a query is passed on to another replica")
     func query() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in

@@ -1,0 +1,51 @@
+import CarameloPostgres
+import CarameloRuntime
+
+/// Determines whether the database can store bookings. A reply to a query does not prove that, because a server
+/// without its synchronous standby answers queries, but completes no commit.
+extension BookingStore {
+    private struct Blocked: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    /// A commit or a table lock that takes longer than this makes the database unavailable.
+    private static let maxWait = Duration.seconds(8)
+
+    var probe: ServerProbe {
+        ServerProbe("PostgreSQL", responses: { pool.responseCount }) {
+            do {
+                try await checkingAvailability(lockWait: Self.maxWait) { try await pool.withoutQueuing(check) }
+            } catch is LockTimeout {
+                throw Blocked(description: "another session has locked a table that every booking needs; see pg_locks")
+            }
+        }
+    }
+
+    private func check(on connection: PostgresConnection) async throws {
+        let row = try await connection.statements { connection throws(PostgresError) in
+            connection.limitLockWaits(to: Self.maxWait)
+            // The first two columns fail if no epoch can begin, and if the table of bookings is locked.
+            return try connection.run(
+                """
+                SELECT current_epoch() AS epoch, (\(.lastBooking)) AS last_booking, \(.currency) AS currency,
+                    EXISTS (SELECT FROM heartbeat WHERE at > \(ago: Self.maxWait)) AS has_committed
+                """)
+        }[0]
+        try requireOwnCurrency(stored: try row.string("currency"))
+        if try !row.bool("has_committed") { try await requireNoBlockedCommit(on: connection) }
+    }
+
+    /// An old heartbeat alone is no outage: its row may be locked, or its job may be waiting for the pool.
+    private func requireNoBlockedCommit(on connection: PostgresConnection) async throws {
+        let rows = try await connection.run(
+            """
+            SELECT wait_event FROM pg_stat_activity
+            WHERE datname = current_database() AND usename = session_user AND query_start < \(ago: Self.maxWait)
+                AND lower(wait_event) IN ('syncrep', 'walsync', 'walwrite')
+            LIMIT 1
+            """)
+        guard let event = try rows.first?.string("wait_event") else { return }
+        let cause = event == "SyncRep" ? "its synchronous standby" : "its disk"
+        throw Blocked(description: "no commit completes, because the server waits for \(cause)")
+    }
+}
