@@ -18,6 +18,8 @@ test_kubernetes() { KUBECONFIG=$kubeconfig Tests/Checks/Kubernetes/check "$@"; }
 
 chaos() { "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"; }
 
+test_diagnosis() { with "CARAMELO_TEST_DIAGNOSIS=${CARAMELO_TEST_DIAGNOSIS:-$1}" swift_tests '^ChaosTests\.DiagnosisTests'; }
+
 long_chaos() {
     local rate
     rate=$(sustainable_rate 400) || return

@@ -39,7 +39,9 @@ declare_ci_tier() {
         with_servers swift_tests '^(Postgres|Redis)Tests\.'
     part ci faults release tests,integration "Alarms, TLS, failovers and quarantine" \
         with_servers swift_tests "$(tests_in Faults)"
-    part ci tools debug tests "The modules of the chaos verifier" swift_tests '^ChaosTests\.'
+    part ci tools debug tests "The modules of the chaos verifier" \
+        swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
+    part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
     part ci services debug tests,mail "The expensive tests of the modules" with_servers swift_tests "$EXPENSIVE_TESTS"
     part ci faults debug - "Services killed at crash points" \
         chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
@@ -105,6 +107,7 @@ declare_long_searches() {
     part long chaos debug broken,pika "The verifier finds broken services from outside" long_python_tests Chaos
     part long chaos release chaos "600 s of all faults" long_chaos
     part long chaos debug chaos "600 s of all faults, with crash points" long_chaos
+    part long diagnosis release root,tests,chaos "The diagnosis of every fault" test_diagnosis all
     part long chaos release alerts "The alerts in all other outages" long_python_tests Alerts
     part long cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
     part long cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50

@@ -27,7 +27,7 @@ extension Pages {
                 tag("div", ["class": "findings"]) { view.findings }
                 tag("div", ["class": "changes"]) {
                     tag("h2") { context.localized("What changed", "Qué cambió") }
-                    picture.incidentList(limit: 5)
+                    picture.incidentList
                 }
                 tag("div", ["class": isCurrent ? "system" : "system outdated"]) { picture.html }
                 view.waiting

@@ -31,13 +31,22 @@ extension HealthChecks {
                 let text = localized(
                     "\(service) works with a restriction: \(warning.part): \(warning.error)",
                     "\(service) funciona con una restricción: \(warning.part): \(warning.error)")
-                let fix =
-                    advice(for: warning.error)
-                    ?? localized(
-                        "`docs/operating/servers.md` lists the requirements",
-                        "`docs/operating/servers.md` indica los requisitos")
-                return Finding(level: .note, code: "restricted", service: service, text: text, fix: fix)
+                return Finding(level: .note, code: "restricted", service: service, text: text, fix: fix(warning))
             }
         }
+    }
+
+    private func fix(_ warning: ServiceHealth.Problem) -> String {
+        if warning.part.hasSuffix(ServiceHealth.Problem.loginSuffix), RefusalReason(of: warning.error) != .limit {
+            return localized(
+                "correct the password or certificate, and only then restart the service; "
+                    + "see `docs/operating/servers.md`",
+                "corrija la contraseña o el certificado, y solo después reinicie el servicio; "
+                    + "vea `docs/operating/servers.md`")
+        }
+        return advice(for: warning.error)
+            ?? localized(
+                "`docs/operating/servers.md` lists the requirements",
+                "`docs/operating/servers.md` indica los requisitos")
     }
 }

@@ -3,7 +3,7 @@ import CarameloContract
 
 /// Findings about the errors that replicas also show at `/readyz`.
 extension HealthChecks {
-    /// A service with a failing server is left out, because the finding about that server quotes the same errors.
+    /// A service with a failing server is left out, because its other errors are usually consequences.
     var readinessFindings: [Finding] {
         HealthReporter.allCases.map(\.rawValue).filter { !isFailing($0) }.flatMap { service in
             distinctErrors(of: service).map { error in
@@ -36,7 +36,7 @@ extension HealthChecks {
     }
 
     /// The service's errors without duplicates, each prefixed by the first component that reported it.
-    func distinctErrors(of service: String) -> [String] {
+    private func distinctErrors(of service: String) -> [String] {
         var seen: Set<String> = []
         return problems(of: service).filter { seen.insert($0.error).inserted }.map { "\($0.part): \($0.error)" }
     }

@@ -6,9 +6,7 @@ extension HealthChecks {
     var serverFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
             servers(of: reporter).filter { $0.state == .failing }.map { server in
-                let own = server.detail ?? ""
-                let others = distinctErrors(of: server.service).filter { !$0.contains(own) }
-                let detail = ([own] + others).joined(separator: "; ")
+                let detail = server.detail ?? ""
                 let text = localized(
                     "\(server.service) can't use \(server.name): \(detail)",
                     "\(server.service) no puede usar \(server.name): \(detail)")

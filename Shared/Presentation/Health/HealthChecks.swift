@@ -47,16 +47,17 @@ struct HealthChecks {
             return [HealthReport.Server(name: own, service: reporter.rawValue, state: .unknown, detail: nil)]
         }
         return dependencies.enumerated().map { index, dependency in
-            HealthReport.Server(
+            let speed: HealthReport.State = dependency.isSlow == true ? .slow : .ok
+            return HealthReport.Server(
                 name: index == 0 ? own : dependency.name, service: reporter.rawValue,
-                state: dependency.problem == nil ? .ok : .failing, detail: dependency.problem ?? dependency.note)
+                state: dependency.problem == nil ? speed : .failing, detail: dependency.problem ?? dependency.note)
         }
     }
 
     /// Whether a service reports a problem with a server, or is unresponsive.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
-        return replies.byService[reporter]?.dependencies.contains { $0.problem != nil } ?? isUnresponsive(reporter)
+        return replies.byService[reporter]?.hasFailingServer ?? isUnresponsive(reporter)
     }
 
     /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is

@@ -121,10 +121,13 @@ package struct HealthReplies: Sendable {
 }
 
 extension ServiceHealth {
+    var hasFailingServer: Bool { dependencies.contains { $0.problem != nil } }
+
     /// Merges the problems that another replica of the service reports into this reply.
     func addingProblems(of other: ServiceHealth) -> ServiceHealth {
         var merged = self
-        if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }
+        let isWorse = other.hasFailingServer || !hasFailingServer && other.dependencies.contains { $0.isSlow == true }
+        if isWorse { merged.dependencies = other.dependencies }
         merged.stalls = (stalls ?? []) + (other.stalls ?? [])
         merged.problems = (problems ?? []) + (other.problems ?? [])
         merged.warnings = (warnings ?? []) + (other.warnings ?? []).filter { warnings?.contains($0) != true }

@@ -33,6 +33,7 @@ extension HealthReport.State {
         switch self {
         case .ok: LocalizedText("ok", "bien")
         case .busy: LocalizedText("busy", "ocupado")
+        case .slow: LocalizedText("slow", "lento")
         case .stopped: LocalizedText("no consumer", "sin consumidor")
         case .failing: LocalizedText("failing", "con fallas")
         case .off: LocalizedText("off (optional)", "apagado (opcional)")

@@ -16,6 +16,8 @@ package struct HealthReport: Encodable, Sendable {
         case ok
         /// Messages wait, and the queue has consumers.
         case busy
+        /// A server works, but responds late.
+        case slow
         /// A queue has no consumer.
         case stopped
         /// For a server, the server fails. For a step, the service does not reply, makes no progress, or has a failing

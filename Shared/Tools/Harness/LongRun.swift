@@ -59,9 +59,13 @@ package struct ProgressLog: Sendable {
 
     /// Prints a line with the time since the start.
     package func line(_ text: String) {
-        let seconds = Int((ContinuousClock.now - start) / .seconds(1))
-        let clock = "[\(seconds / 60):\(seconds % 60 < 10 ? "0" : "")\(seconds % 60)]"
-        output.line("\(output.styled(clock, .dim)) \(text)")
+        output.line("\(output.styled("[\(clock(at: .now))]", .dim)) \(text)")
+    }
+
+    /// A time as minutes and seconds since the start.
+    package func clock(at time: ContinuousClock.Instant) -> String {
+        let seconds = Int((time - start) / .seconds(1))
+        return "\(seconds / 60):\(seconds % 60 < 10 ? "0" : "")\(seconds % 60)"
     }
 }
 

@@ -60,7 +60,10 @@ struct HealthWatchTests {
         system.watch(seconds: 4)
         system.start(.notifier)
         system.watch(seconds: 10)
-        #expect(system.incidents == ["pricing restarted a replica", "notifier gained a replica (2 → 3)"])
+        #expect(
+            system.incidents == [
+                "pricing lost a replica, which restarted: recovered after 2 s", "notifier gained a replica (2 → 3)",
+            ])
     }
 
     @Test("A frozen replica is a problem, and its disconnection is no recovery")
@@ -72,8 +75,7 @@ struct HealthWatchTests {
         #expect(system.latest(.rate(.pricing)) == Double(WatchedInstallation.pricingRate))
         system.replicas[.pricing]?.removeFirst()
         system.watch(seconds: 2)
-        #expect(system.incidents.count == 2)
-        #expect(system.incidents.first?.hasPrefix("pricing: a replica stopped replying: lasted") == true)
+        #expect(system.incidents == ["pricing lost a replica (2 → 1): not replaced for 8 s"])
     }
 
     @Test("A queue without a consumer is a problem only if a takeover would have ended")

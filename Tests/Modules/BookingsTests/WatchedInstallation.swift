@@ -10,6 +10,9 @@ struct WatchedInstallation {
         let id: String
         let start: Double
         var isFrozen = false
+        /// Nil for release 1.1.
+        var isStopping: Bool? = false
+        var lostConnections = 0
         /// Whether the replica has release 1.0, whose replies lack an id.
         var isOld = false
     }
@@ -40,20 +43,28 @@ struct WatchedInstallation {
         replicas[service, default: []].append(Replica(id: "\(service) at \(time)", start: time - 0.2))
     }
 
+    /// Shuts the oldest replica down in an orderly way.
+    mutating func stop(_ service: HealthReporter) {
+        replicas[service]?[0].isStopping? = true
+        watch(seconds: 2)
+        replicas[service]?.removeFirst()
+    }
+
     mutating func watch(seconds: Int) {
         for _ in 0..<seconds {
             var turns: [HealthReporter: Int] = [:]
             for (service, query) in recent.queries(at: time) {
                 let all = replicas[service] ?? []
                 guard !all.isEmpty, !isBrokerDown else {
-                    recent.record(.failure(.noAnswer("reply", within: .zero)), of: service, at: time)
+                    recent.record(.failure(.noAnswer("reply", within: .zero)), of: service, askedAt: time, at: time)
                     continue
                 }
                 // The broker's round-robin does not restart with each round.
                 let replica = all[(Int(time) + turns[service, default: 0]) % all.count]
                 turns[service, default: 0] += 1
                 if !replica.isFrozen {
-                    recent.record(.success(reply(of: replica, service, to: query)), of: service, at: time + 0.1)
+                    recent.record(
+                        .success(reply(of: replica, service, to: query)), of: service, askedAt: time, at: time + 0.1)
                 }
             }
             if let sample = recent.sample(at: time + 0.5) { history.add(sample) }
@@ -81,6 +92,8 @@ struct WatchedInstallation {
         let uptime = time - replica.start
         let handled = service == .pricing ? [QueueName.accepted: Int(uptime) * Self.pricingRate] : [:]
         if !replica.isOld { health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled) }
+        health.replica?.isStopping = replica.isStopping
+        health.replica?.lostConnections = replica.lostConnections
         guard service.hasServer else { return health }
         let problem = service == .bookingIntake && isDatabaseDown ? "it does not answer" : nil
         health.dependencies = [ServiceHealth.Dependency("server", problem: problem)]

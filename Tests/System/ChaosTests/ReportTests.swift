@@ -19,7 +19,7 @@ struct ReportTests {
 
     @Test("sums the run up in one line")
     func sentence() {
-        #expect(verdict().sentence == "180,231 commands, 173 kills: nothing lost, nothing done twice")
+        #expect(verdict().sentence == "180,231 commands, 173 kills: no command lost, none executed twice")
         let wrong = verdict { verdict in
             verdict.counts.kills = 1
             verdict.counts.lost = 1_211
@@ -38,7 +38,7 @@ struct ReportTests {
             verdict.counts.kills = 0
             verdict.timeline.healed = 600
         }
-        #expect(run.sentence == "180,231 commands: nothing lost, nothing done twice")
+        #expect(run.sentence == "180,231 commands: no command lost, none executed twice")
         let body = Report.page(run).markup.components(separatedBy: "<body>")[1]
         for claim in ["kill", "repaired", "bystanders", "didn’t answer"] { #expect(!body.contains(claim)) }
         run.counts.kills = 3

@@ -75,7 +75,7 @@ struct Health: AsyncParsableCommand {
         var table = Table([.text("SERVER"), .text("SEEN BY"), .text("STATE"), .text("")])
         for server in report.servers {
             // The detail of a failure is omitted here, because a finding already shows it.
-            let note = server.state == .ok ? server.detail : nil
+            let note = server.state == .failing ? nil : server.detail
             table.add([.init(server.name), .init(server.service), cell(server.state), .init(note ?? "")])
         }
         return table
@@ -97,7 +97,7 @@ struct Health: AsyncParsableCommand {
         let style: Style =
             switch state {
             case .ok: .green
-            case .busy, .unknown: .yellow
+            case .busy, .slow, .unknown: .yellow
             case .stopped, .failing: .red
             case .off: .dim
             }

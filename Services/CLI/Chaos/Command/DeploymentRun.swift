@@ -2,6 +2,7 @@ import CarameloChecking
 import CarameloClient
 import CarameloContract
 import CarameloHarness
+import CarameloLocking
 import CarameloModel
 import Foundation
 
@@ -78,20 +79,24 @@ struct DeploymentRun {
     /// Waits until every request has an outcome, the statistics have stopped changing, and no more replies arrive.
     /// Commands may still wait in booking-intake's database, which this run cannot read; ``Session/check`` waits for
     /// their effects.
-    /// - Returns: false if the system did not become idle in time.
+    /// - Returns: false if the time for repairs has passed, or if outcomes are missing although the installation is
+    ///   healthy and has no work left.
     private func waitUntilQuiet(_ session: Session) async throws -> Bool {
-        let end = ContinuousClock.now + timeout * 2.5
-        let ids = session.requests(onlyAcknowledged: true)
+        let loadEnd = session.loadEnd.withLock { $0 }
+        let end = max(loadEnd + session.repairTime, .now + timeout / 4)
         let filters = session.generator.destinations.map { Observations.Filter($0) }
         var last: [Observations.Filter: ReportStatistics] = [:]
         var lastReplyCount = 0
         while ContinuousClock.now < end {
-            let outcomes = session.probe.seen.outcomes
+            let missing = session.missingOutcomes
             // A service may still be recovering from a fault, so errors are ignored.
             let reports = (try? await session.observer.reports(filters)) ?? [:]
             let replyCount = session.load.chains.sent.reduce(0) { $0 + $1.replies.count }
             let isUnchanged = !reports.isEmpty && reports == last && replyCount == lastReplyCount
-            if isUnchanged, ids.allSatisfy({ outcomes[$0]?.decided != nil }) { return true }
+            if isUnchanged, missing == 0 { return true }
+            // With the timeout of the comparison, this outlasts a retry that a restart of the broker has delayed.
+            let lastFault = session.healthWatch.lastFault ?? loadEnd
+            if isUnchanged, session.healthWatch.isIdle, .now > max(loadEnd, lastFault) + timeout { return false }
             last = reports
             lastReplyCount = replyCount
             try await Task.sleep(for: .seconds(2))

@@ -22,6 +22,14 @@ final class HealthWatch: Sendable {
     /// The latest total backlog; nil if it is unknown.
     var backlog: Int? { recorded.withLock(\.backlog) }
 
+    /// When a fault was last present; nil if none was observed.
+    var lastFault: ContinuousClock.Instant? {
+        let times = history?.incidents.filter(\.isFault).map { $0.ends ?? $0.begins }
+        return times?.max().map { timeline.start + .seconds($0) }
+    }
+
+    var isIdle: Bool { recorded.withLock(\.isIdle) }
+
     /// Takes samples until the task is cancelled.
     /// - Parameter log: gets a line when an incident begins or ends.
     func run(_ log: ProgressLog?) async {

@@ -35,7 +35,8 @@ struct PrivateRun {
         let testbed = try await Testbed(
             name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
             hasPowerCuts: faults.contains(.powerCut), hasCluster: setup.cluster,
-            hasStandby: faults.contains(.postgresFailover), usesOrdinaryLogin: faults.contains(.postgresScarce),
+            hasStandby: !faults.isDisjoint(with: [.postgresFailover, .standbyAbsent]),
+            usesOrdinaryLogin: faults.contains(.postgresScarce),
             requiresFlight: setup.requiresFlight)
         return try await attempt {
             guard isFromOutside else { return try await run(on: testbed) }
@@ -179,6 +180,7 @@ struct PrivateRun {
             } catch {
                 idleChecks = 0
             }
+            session.deadline.withLock { [end] in $0 = end + timeout }
             if idleChecks == 4 { return true }
             try await Task.sleep(for: .seconds(1))
         }

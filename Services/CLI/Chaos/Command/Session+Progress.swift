@@ -1,5 +1,8 @@
+import CarameloChecking
 import CarameloHarness
 import CarameloLanguages
+import CarameloLocking
+import CarameloModel
 
 extension Session {
     /// Samples the health, records the backlog every second, and prints the progress every five seconds, until the task
@@ -20,10 +23,27 @@ extension Session {
                 let recent = faults.dropFirst(reported).map { "\($0.fault) \($0.target)" }.joined(separator: ", ")
                 reported = faults.count
                 let longest = waiting?.max { $0.value < $1.value }.map { " (\($0.key))" } ?? ""
-                log.line(progress(backlog: total) + longest + (recent.isEmpty ? "" : "; " + recent))
+                log.line(progress(backlog: total) + longest + wait(log) + (recent.isEmpty ? "" : "; " + recent))
             }
             try? await Task.sleep(for: .seconds(1))
         }
+    }
+
+    /// The number of requests that the broker has confirmed, and whose outcome has not arrived.
+    var missingOutcomes: Int {
+        let outcomes = probe.seen.outcomes
+        return requests(onlyAcknowledged: true).count { outcomes[$0]?.decided == nil }
+    }
+
+    /// What the run waits for after the load, and until when; empty if nothing is missing.
+    private func wait(_ log: ProgressLog) -> String {
+        guard load.isComplete else { return "" }
+        let (outcomes, replies) = (missingOutcomes, load.sent - load.entries.count)
+        guard outcomes > 0 || replies > 0 else { return "" }
+        let end = deadline.withLock { $0 }
+        let limit = .now < end ? "until \(log.clock(at: end))" : "for the commands that are still in progress"
+        return "; \(NumberFormat.count(outcomes, "outcome")) missing"
+            + (replies > 0 ? ", \(NumberFormat.count(replies, "command")) unanswered" : "") + ", waiting \(limit)"
     }
 
     private func progress(backlog: Int?) -> String {

@@ -5,6 +5,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloHarness
 import CarameloLanguages
+import CarameloLocking
 import CarameloModel
 import Foundation
 
@@ -34,6 +35,13 @@ final class Session: Sendable {
     private let queries: BookingClient
     /// How long to wait for missing effects.
     let timeout: Duration
+    /// When the last command of the load was due.
+    let loadEnd = Locked(ContinuousClock.now)
+    /// When the missing results count as lost, unless the services still make progress.
+    let deadline = Locked(ContinuousClock.now)
+
+    /// How long after the load an installation may take to become idle.
+    var repairTime: Duration { timeout * 2.5 }
 
     /// Connects and starts to listen. The services must be ready.
     /// - Parameters:
@@ -136,6 +144,9 @@ final class Session: Sendable {
         async let sent: Void = load.run(generator, rate: setup.rate)
         async let checkoutsDone: Void? = checkoutLoad?.run(rate: setup.rate, holdSeconds: holdSeconds)
         async let tripsDone: Void? = tripLoad?.run(beside: load, holdSeconds: holdSeconds)
+        let due = ContinuousClock.now + .seconds(setup.seconds)
+        loadEnd.withLock { $0 = due }
+        deadline.withLock { $0 = due + repairTime + timeout }
         try await meanwhile()
         await sent
         await load.finish(within: timeout)
@@ -179,6 +190,7 @@ final class Session: Sendable {
         observe: () async throws -> Observations
     ) async throws -> Checker {
         let end = ContinuousClock.now + timeout
+        deadline.withLock { $0 = end }
         while true {
             let observed = try await observe()
             let seen = probe.seen
@@ -186,9 +198,8 @@ final class Session: Sendable {
                 withChains(history), seen, observed, after: oracle(), deleted: deleted, seesChanges: seesChanges,
                 misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
-            log.line(
-                "\(NumberFormat.count(checker.findings.count, "finding")); checking again in case some effects are late"
-            )
+            let findings = NumberFormat.count(checker.findings.count, "finding")
+            log.line("\(findings); checking again until \(log.clock(at: end)), in case some effects are late")
             try await Task.sleep(for: min(timeout, .seconds(10)))
         }
     }

@@ -12,7 +12,7 @@ extension Verdict {
         output.line()
         if setup.deployment != nil, let observed {
             output.line(observed.isEmpty ? "No fault was observed." : "Observed:")
-            printFirst(observed.map { "\(TimeFormat.clock($0.begins)) \($0.text)" })
+            for change in observed { output.line("  \(TimeFormat.clock(change.begins)) \(change.text)") }
         }
         printFirst(
             findings.map { "\($0.kind): \($0.subject.printable.cut(to: 60)): \($0.problem.printable.cut(to: 300))" })
@@ -27,7 +27,7 @@ extension Verdict {
             "\(commandsAndKills), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
                 + (waits.bookings > 0 ? ", longest wait \(TimeFormat.brief(waits.longest))" : ""))
         output.line(
-            output.styled(isValid ? "Valid: nothing lost, nothing done twice" : "INVALID", isValid ? .green : .red))
+            output.styled(isValid ? "Valid: \(Self.claim)" : "INVALID", isValid ? .green : .red))
     }
 
     private func printFirst(_ lines: [String]) {

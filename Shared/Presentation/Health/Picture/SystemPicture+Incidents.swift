@@ -33,6 +33,9 @@ extension SystemPicture {
         case (_, .stopped): return Badge(tone: .broken, text: localized("stopped", "detenido"))
         case (_, .silent):
             return Badge(tone: state.isProblem ? .broken : .degraded, text: localized("no reply", "sin respuesta"))
+        case (.stopped, nil) where report.status == .ok:
+            return Badge(tone: .idle, text: localized("handover", "relevo"))
+        case (.slow, _): return Badge(tone: .degraded, text: state.name(in: formatter.language))
         case (.stopped, _), (.failing, _): return Badge(tone: .broken, text: state.name(in: formatter.language))
         case (_, .replicasLost): return Badge(tone: .degraded, text: localized("replica lost", "réplica perdida"))
         default:
@@ -41,16 +44,22 @@ extension SystemPicture {
         }
     }
 
-    /// The list of incidents. A live picture begins with the lasting and the newest incidents, and the picture of a
-    /// whole run with the oldest.
-    /// - Parameter limit: the number of incidents that are shown.
-    package func incidentList(limit: Int) -> HTML {
-        let byUrgency = incidents.reversed().filter { $0.ends == nil } + incidents.reversed().filter { $0.ends != nil }
+    /// The list of incidents. The picture of a whole run lists all of them, oldest first. A live picture lists the
+    /// lasting faults, the past faults, and then the latest orderly starts and stops.
+    package var incidentList: HTML {
+        let faults = incidents.reversed().filter(\.isFault)
+        let orderly = incidents.reversed().filter { !$0.isFault }.prefix(4)
+        let byUrgency = faults.filter { $0.ends == nil } + faults.filter { $0.ends != nil } + orderly
         let sorted = figure == .latest ? byUrgency : incidents
+        let omitted = incidents.count - sorted.count
         return tag("ul", ["class": "incidents"]) {
-            for incident in sorted.prefix(limit) { item(incident) }
-            if sorted.count > limit {
-                tag("li") { localized("and \(sorted.count - limit) more", "y \(sorted.count - limit) más") }
+            for incident in sorted { item(incident) }
+            if omitted > 0 {
+                tag("li") {
+                    localized(
+                        "Earlier orderly starts and stops: \(omitted)",
+                        "Inicios y retiros ordenados anteriores: \(omitted)")
+                }
             }
             if sorted.isEmpty {
                 let start = clock(history.times.first ?? now)

@@ -15,7 +15,7 @@ package struct SystemPicture {
     let incidents: [Incident]
     let now: Double
     let figure: Figure
-    private let report: HealthReport
+    let report: HealthReport
 
     package init(
         _ history: HealthHistory, showing figure: Figure, in language: Language, clock: @escaping (Double) -> String
@@ -80,13 +80,15 @@ package struct SystemPicture {
         return tag("li", ["class": "card servers"]) {
             tag("h3") { localized("Servers", "Servidores") }
             tag("ul") {
-                server("RabbitMQ", localized("all services", "todos los servicios"), badge(broker, []))
+                server(
+                    "RabbitMQ", localized("all services", "todos los servicios"),
+                    badge(broker, incidents.filter { $0.kind == .brokerFailed }))
                 for server in report.servers {
                     let faults = incidents.filter {
                         HealthReporter(rawValue: server.service).map(Incident.Kind.serverFailed) == $0.kind
                     }
                     // The detail of a failure is shown in its finding instead.
-                    let note = server.state == .ok ? server.detail.map { ": \($0)" } : nil
+                    let note = server.state == .failing ? nil : server.detail.map { ": \($0)" }
                     self.server(server.name, server.service + (note ?? ""), badge(server.state, faults))
                 }
             }

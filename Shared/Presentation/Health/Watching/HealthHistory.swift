@@ -33,8 +33,17 @@ package struct HealthHistory: Sendable {
         return counts.count == measures.count ? Int(counts.reduce(0, +)) : nil
     }
 
+    /// Whether the latest sample shows no problem, and no message or booking that waits.
+    package var isIdle: Bool {
+        guard let latest, backlog == 0 else { return false }
+        let report = HealthReport(latest.replies, in: .english)
+        return report.status == .ok && report.pending.count == 0 && report.quarantined.count == 0
+    }
+
     /// The number of replicas that have replied at some time, but no longer do so.
-    package var endedReplicas: Int { log.lastSeen.values.count { $0 < (lastReply ?? 0) - RecentReplies.maxAge } }
+    package var endedReplicas: Int {
+        log.trackers.flatMap(\.known.values).count { $0.time < (lastReply ?? 0) - RecentReplies.maxAge }
+    }
 
     package mutating func add(_ sample: HealthSample) {
         let report = HealthReport(sample.replies, in: .english)

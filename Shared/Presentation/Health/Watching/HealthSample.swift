@@ -7,6 +7,9 @@ package struct HealthSample: Sendable {
         let id: String
         let service: HealthReporter
         let startTime: Double
+        let lostConnections: Int
+        /// Nil if the replica's release does not announce shutdowns.
+        let isStopping: Bool?
     }
 
     package let time: Double

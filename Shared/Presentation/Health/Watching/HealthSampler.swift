@@ -25,10 +25,10 @@ package final class HealthSampler: Sendable {
         await withDiscardingTaskGroup { group in
             defer { group.cancelAll() }
             repeat {
-                for (reporter, query) in recent.withLock({ $0.queries(at: now) }) {
-                    group.addTask { await self.ask(reporter, query) }
-                }
                 let sent = now
+                for (reporter, query) in recent.withLock({ $0.queries(at: sent) }) {
+                    group.addTask { await self.ask(reporter, query, at: sent) }
+                }
                 // Most replies arrive within this time.
                 try? await Task.sleep(for: .milliseconds(500))
                 // If this process was suspended, its replies have expired through no fault of the services.
@@ -38,9 +38,9 @@ package final class HealthSampler: Sendable {
         }
     }
 
-    private func ask(_ reporter: HealthReporter, _ query: HealthQuery) async {
+    private func ask(_ reporter: HealthReporter, _ query: HealthQuery, at sent: Double) async {
         let result = await HealthReplies.reply(
             of: reporter, to: query, by: client, timeout: .seconds(RecentReplies.timeout))
-        recent.withLock { $0.record(result, of: reporter, at: now) }
+        recent.withLock { $0.record(result, of: reporter, askedAt: sent, at: now) }
     }
 }

@@ -6,11 +6,15 @@ package struct Incident: Sendable, Equatable {
     package enum Kind: Sendable, Hashable {
         /// No replica of a required service is connected.
         case stopped(HealthReporter)
-        /// Fewer replicas are connected than before. A crash and a deliberate stop look the same.
+        /// Replicas have disconnected without announcing a shutdown.
         case replicasLost(HealthReporter)
         case replicasAdded(HealthReporter)
-        /// A new replica has taken the place of another replica between two samples.
+        /// Replicas have shut down in an orderly way.
+        case replicasRemoved(HealthReporter)
+        /// A replica was lost, and a new replica has taken its place before the next sample.
         case replicaReplaced(HealthReporter)
+        /// Like ``replicaReplaced(_:)``, but after an orderly shutdown.
+        case replicaRolled(HealthReporter)
         /// A replica is connected, but does not reply.
         case silent(HealthReporter)
         /// A step does not work, although its service replies and its server works.
@@ -18,9 +22,11 @@ package struct Incident: Sendable, Equatable {
         case serverFailed(HealthReporter)
         /// No service replies.
         case noReplies
+        /// The broker is unreachable, blocks publishers, or has closed the connections of several services.
+        case brokerFailed
     }
 
-    package let kind: Kind
+    package internal(set) var kind: Kind
     package let begins: Double
     /// Nil while the incident lasts.
     package var ends: Double?
@@ -29,12 +35,30 @@ package struct Incident: Sendable, Equatable {
     var after: Int?
     /// Whether the incident ended only because another fault of its service began.
     var isSuperseded = false
+    /// How often the fault has occurred in quick succession, as in a crash loop.
+    var occurrences = 1
+
+    /// A fault lasts until it is ended. Other changes have no duration.
+    init(_ kind: Kind, at time: Double, before: Int? = nil, after: Int? = nil) {
+        self.kind = kind
+        self.before = before
+        self.after = after
+        begins = time
+        if !isFault { ends = time }
+    }
 
     /// The service that the incident concerns; nil if it concerns the whole installation.
     var service: HealthReporter? { kind.service }
 
-    /// Whether the incident is anything other than an added replica.
-    package var isFault: Bool { if case .replicasAdded = kind { false } else { true } }
+    /// Whether the incident is anything other than an orderly start or stop.
+    package var isFault: Bool {
+        switch kind {
+        case .replicasAdded, .replicasRemoved, .replicaRolled: false
+        default: true
+        }
+    }
+
+    var isLoss: Bool { if case .replicasLost = kind { true } else { false } }
 
     /// Whether the incident is a fault of this step, of its service or of that service's server.
     func affects(_ step: HealthStep) -> Bool {
@@ -48,11 +72,13 @@ package struct Incident: Sendable, Equatable {
         case .stopped: "stopped"
         case .replicasLost: "replicas-lost"
         case .replicasAdded: "replicas-added"
+        case .replicasRemoved: "replicas-removed"
         case .replicaReplaced: "replica-replaced"
+        case .replicaRolled: "replica-rolled"
         case .silent: "no-reply"
         case .stalled: "stalled"
         case .serverFailed: "server-failed"
-        case .noReplies: "nobody-replies"
+        case .noReplies, .brokerFailed: "nobody-replies"
         }
     }
 
@@ -61,6 +87,7 @@ package struct Incident: Sendable, Equatable {
         switch kind {
         case .stalled(let step): step.name
         case .serverFailed(let service): service.server
+        case .brokerFailed: "RabbitMQ"
         default: service.map { LocalizedText(stringLiteral: $0.rawValue) } ?? LocalizedText("all", "todos")
         }
     }
@@ -69,19 +96,23 @@ package struct Incident: Sendable, Equatable {
     package var text: LocalizedText {
         let isOne = abs((before ?? 0) - (after ?? 0)) == 1
         let replicas = isOne ? LocalizedText("a replica", "una réplica") : LocalizedText("replicas", "réplicas")
-        let event =
+        var event =
             switch kind {
             case .stopped: subject + LocalizedText(" stopped", " se detuvo")
             case .replicasLost: subject + LocalizedText(" lost ", " perdió ") + replicas
             case .replicasAdded: subject + LocalizedText(" gained ", " ganó ") + replicas
-            case .replicaReplaced: subject + LocalizedText(" restarted a replica", " reinició una réplica")
+            case .replicaReplaced:
+                subject + LocalizedText(" lost a replica, which restarted", " perdió una réplica, que se reinició")
+            case .replicasRemoved: subject + LocalizedText(" shut down ", " retiró ") + replicas
+            case .replicaRolled: subject + LocalizedText(" replaced a replica", " reemplazó una réplica")
             case .silent: subject + LocalizedText(": a replica stopped replying", ": una réplica dejó de responder")
             case .stalled: LocalizedText("the step ", "el paso ") + subject + LocalizedText(" stalled", " se atascó")
-            case .serverFailed: subject + LocalizedText(" failed", " falló")
+            case .serverFailed, .brokerFailed: subject + LocalizedText(" failed", " falló")
             case .noReplies:
                 LocalizedText(
                     "RabbitMQ or all services stopped replying", "RabbitMQ o todos los servicios no responden")
             }
+        if occurrences > 1 { event = event + LocalizedText(" \(occurrences) times", " \(occurrences) veces") }
         guard let before, let after else { return event }
         let counts = "\(before) → \(after)"
         guard case .stopped = kind else { return event + LocalizedText(" (\(counts))", " (\(counts))") }
@@ -94,7 +125,7 @@ package struct Incident: Sendable, Equatable {
         let length = durationText(seconds: Int(((ends ?? time) - begins).rounded()))
         if isSuperseded { return LocalizedText("lasted \(length)", "duró \(length)") }
         if ends != nil { return LocalizedText("recovered after \(length)", "se recuperó tras \(length)") }
-        if case .replicasLost = kind {
+        if isLoss {
             return LocalizedText("not replaced for \(length)", "sin reemplazo hace \(length)")
         }
         return LocalizedText("not recovered for \(length)", "sin recuperarse hace \(length)")
@@ -105,10 +136,11 @@ extension Incident.Kind {
     var service: HealthReporter? {
         switch self {
         case .stopped(let service), .replicasLost(let service), .replicasAdded(let service),
-            .replicaReplaced(let service), .silent(let service), .serverFailed(let service):
+            .replicasRemoved(let service), .replicaRolled(let service), .replicaReplaced(let service),
+            .silent(let service), .serverFailed(let service):
             service
         case .stalled(let step): step.reporter
-        case .noReplies: nil
+        case .noReplies, .brokerFailed: nil
         }
     }
 }

@@ -1,116 +1,109 @@
 import CarameloContract
 
-/// Derives incidents from consecutive health samples.
+/// Derives incidents from consecutive health samples, one incident for each fault.
+///
+/// An incident lasts until its cause is gone and the affected steps work again. The stalls on the way belong to that
+/// incident, and so does a fault that returns at once.
 struct IncidentLog: Sendable {
-    /// How long a step must fail to count as stalled. A starting replica subscribes to its queues one by one.
-    private static let minStall = 1.5
+    /// Observations that are less than this many seconds apart can belong to one fault.
+    private static let maxGap = 5.0
+    /// How long a step must fail to count as stalled. The handover of a queue to another replica takes less time.
+    private static let minStall = Double(HealthReplies.maxRechecks)
     /// How long the services may take to reconnect after an outage of the broker.
-    private static let reconnectionTime = 10.0
+    private static let reconnectionTime = 15.0
+    /// If this many services lose connections together, the broker is the cause.
+    private static let minDisconnectedServices = 3
 
     /// The incidents, in the order in which they were detected.
     private(set) var incidents: [Incident] = []
-    /// When each replica was last listed in a sample, by id.
-    private(set) var lastSeen: [String: Double] = [:]
+    private(set) var trackers = HealthReporter.allCases.map(ReplicaTracker.init)
     private var start: Double?
-    private var replicaCounts: [HealthReporter: Int] = [:]
-    private var lastIncrease: [HealthReporter: Double] = [:]
-    /// When each of the current faults was first seen.
-    private var faults: [Incident.Kind: Double] = [:]
-    private var lastOutage = -Double.infinity
+    private var stalledSince: [HealthReporter: Double] = [:]
+    private var lastBrokerFault = -Double.infinity
 
     mutating func add(_ sample: HealthSample, _ report: HealthReport) {
+        let symptoms = Symptoms(sample: sample, report: report)
         let time = sample.time
         start = start ?? time
         guard sample.lastReply != nil else {
-            lastOutage = time
-            // The other faults stay as they are, because nothing is known about them.
-            return update(to: Set(faults.keys).union([.noReplies]), at: time, before: [:])
+            // The other incidents stay as they are, because nothing is known about them.
+            return recordBrokerFault(symptoms.blamesBroker ? .brokerFailed : .noReplies, since: silence(at: time), time)
         }
-        let before = replicaCounts
-        let isReconnecting = time - lastOutage < Self.reconnectionTime
-        for service in HealthReporter.allCases {
-            guard let count = sample.replicaCounts[service], !isReconnecting || count > before[service] ?? 0 else {
-                continue
-            }
-            recordReplicas(count, of: service, at: time)
+        let isReconnecting = time - lastBrokerFault < Self.reconnectionTime
+        let ignoresLosses = isReconnecting && incidents.contains { $0.service == nil && $0.ends == nil }
+        for index in trackers.indices {
+            for change in trackers[index].changes(in: sample, ignoresLosses: ignoresLosses) { record(change) }
+            recordFaults(of: trackers[index].service, symptoms, ignoresSilence: ignoresLosses)
         }
-        for replica in sample.replicas { record(replica, at: time) }
-        let current = Self.faults(in: sample, report)
-        update(to: isReconnecting ? current.intersection(faults.keys) : current, at: time, before: before)
+        let reconnections = trackers.map(\.lastReconnection).filter { time - $0 < Self.maxGap }
+        if reconnections.count >= Self.minDisconnectedServices, reconnections.contains(time) {
+            recordBrokerFault(.brokerFailed, since: (reconnections.min() ?? time) - 1, time)
+        }
+        for index in incidents.indices where incidents[index].ends == nil { endIfRecovered(index, symptoms) }
     }
 
-    /// Forgets the incidents that ended before `time`. An older loss of a replica is forgotten too, because it may have
-    /// been deliberate.
+    /// Forgets the incidents that ended before `time`, and older losses of replicas, which may never be replaced.
     mutating func forget(before time: Double) {
-        incidents.removeAll { incident in
-            let isLastingFault = incident.ends == nil && faults[incident.kind] != nil
-            return !isLastingFault && incident.ends ?? incident.begins < time
-        }
-        lastSeen = lastSeen.filter { $0.value >= time }
+        incidents.removeAll { $0.ends ?? ($0.isLoss ? $0.begins : time) < time }
+        for index in trackers.indices { trackers[index].forget(before: time) }
     }
 
-    /// The most fundamental faults of each service. Their consequences are omitted.
-    private static func faults(in sample: HealthSample, _ report: HealthReport) -> Set<Incident.Kind> {
-        let faults = HealthReporter.allCases.flatMap { service -> [Incident.Kind] in
-            let steps = report.steps.filter { $0.step.reporter == service }
-            if sample.replicaCounts[service] == 0 {
-                return steps.contains(where: \.step.isOptional) ? [] : [.stopped(service)]
-            }
-            if report.servers.contains(where: { $0.service == service.rawValue && $0.state == .failing }) {
-                return [.serverFailed(service)]
-            }
-            if sample.replies.silentReplicas[service] != nil { return [.silent(service)] }
-            return steps.filter(\.state.isProblem).map { .stalled($0.step) }
-        }
-        return Set(faults)
-    }
+    // MARK: Beginning incidents
 
-    /// Begins an incident for each new fault, and ends the incidents whose faults are gone.
-    /// - Parameter before: the replica counts of the previous sample.
-    private mutating func update(to current: Set<Incident.Kind>, at time: Double, before: [HealthReporter: Int]) {
-        let gone = Set(faults.keys).subtracting(current)
-        faults = Dictionary(uniqueKeysWithValues: current.map { ($0, faults[$0] ?? time) })
-        for (kind, since) in faults where !incidents.contains(where: { $0.kind == kind && $0.ends == nil }) {
+    /// When a silence began that is detected at `time`.
+    private func silence(at time: Double) -> Double { max(start ?? 0, time - RecentReplies.maxAge) }
+
+    private mutating func recordFaults(of service: HealthReporter, _ symptoms: Symptoms, ignoresSilence: Bool) {
+        let time = symptoms.sample.time
+        let since = stalledSince.removeValue(forKey: service) ?? time
+        for kind in symptoms.faults(of: service) {
             switch kind {
-            case .stalled where time - since < Self.minStall: continue
-            case .silent, .noReplies:
-                incidents.append(Incident(kind: kind, begins: max(start ?? 0, since - RecentReplies.maxAge)))
-            case .stopped(let service):
-                incidents.append(Incident(kind: kind, begins: since, before: before[service], after: 0))
-            default: incidents.append(Incident(kind: kind, begins: since))
+            case .stalled:
+                stalledSince[service] = since
+                if time - since >= Self.minStall { record(Incident(kind, at: since)) }
+            case .silent: if !ignoresSilence { record(Incident(kind, at: silence(at: time))) }
+            default: record(Incident(kind, at: time))
             }
         }
-        for (index, incident) in incidents.enumerated() where incident.ends == nil && gone.contains(incident.kind) {
-            let isSuperseded = incidents.contains { $0.isFault && $0.service == incident.service && $0.begins == time }
-            incidents[index].ends = time
-            incidents[index].isSuperseded = isSuperseded
-        }
     }
 
-    private mutating func recordReplicas(_ count: Int, of service: HealthReporter, at time: Double) {
-        guard let before = replicaCounts.updateValue(count, forKey: service), before != count else { return }
-        if count < before {
-            guard count > 0 || service == .assistant else { return }
-            return incidents.append(Incident(kind: .replicasLost(service), begins: time, before: before, after: count))
+    private mutating func record(_ new: Incident) {
+        let index = incidents.lastIndex { old in
+            old.isFault && new.begins - (old.ends ?? .infinity) < Self.maxGap && old.includes(new)
         }
-        lastIncrease[service] = time
-        let losses = incidents.indices.filter {
-            incidents[$0].kind == .replicasLost(service) && incidents[$0].ends == nil
-        }
-        let recovered = losses.filter { incidents[$0].before ?? 0 <= count }
-        for index in recovered { incidents[index].ends = time }
-        if recovered.isEmpty, faults[.stopped(service)] == nil {
-            incidents.append(
-                Incident(kind: .replicasAdded(service), begins: time, ends: time, before: before, after: count))
-        }
+        if let index { incidents[index].merge(new) } else { incidents.append(new) }
     }
 
-    /// A replica that has started during the watch, without raising the count, has replaced another replica.
-    private mutating func record(_ replica: HealthSample.Replica, at time: Double) {
-        guard lastSeen.updateValue(time, forKey: replica.id) == nil, replica.startTime > start ?? time,
-            lastIncrease[replica.service] ?? -.infinity < replica.startTime - 1
-        else { return }
-        let begins = replica.startTime
-        incidents.append(Incident(kind: .replicaReplaced(replica.service), begins: begins, ends: begins))
+    /// Records an outage of the broker, and takes back the incidents that were only its first signs.
+    private mutating func recordBrokerFault(_ kind: Incident.Kind, since: Double, _ time: Double) {
+        lastBrokerFault = time
+        let earliest = since - Self.maxGap
+        for index in trackers.indices where !trackers[index].hasStartedReplica(since: earliest) {
+            let service = trackers[index].service
+            func isSign(_ incident: Incident) -> Bool {
+                incident.service == service && incident.begins > max(earliest, start ?? 0)
+                    && (incident.kind.isSymptom || incident.kind.isReplicaFault)
+            }
+            if let count = incidents.filter(isSign).compactMap(\.before).max() { trackers[index].restore(count: count) }
+            incidents.removeAll(where: isSign)
+        }
+        record(Incident(kind, at: since))
+    }
+
+    // MARK: Ending incidents
+
+    private mutating func endIfRecovered(_ index: Int, _ symptoms: Symptoms) {
+        let incident = incidents[index]
+        if incident.service == nil ? isReconnecting(symptoms.sample) : symptoms.hasCause(of: incident) { return }
+        let broken = symptoms.brokenSteps(of: incident.service)
+        let causes = incidents.filter { $0.ends == nil && !$0.isLoss && symptoms.hasCause(of: $0) }
+        guard broken.allSatisfy({ step in causes.contains { $0.service == step.step.reporter } }) else { return }
+        incidents[index].ends = symptoms.sample.time
+        incidents[index].isSuperseded = !broken.isEmpty
+    }
+
+    private func isReconnecting(_ sample: HealthSample) -> Bool {
+        let isIncomplete = trackers.contains { sample.replyingReplicas(of: $0.service) ?? 0 < $0.count ?? 0 }
+        return sample.time == lastBrokerFault || isIncomplete && sample.time - lastBrokerFault < Self.reconnectionTime
     }
 }

@@ -26,6 +26,8 @@ struct RecentReplies: Sendable {
     private var replies: [HealthReporter: [String: Reply]] = [:]
     private var failures: [HealthReporter: (error: ClientError, time: Double)] = [:]
     private var counts: (queues: [ServiceHealth.Queue], source: HealthReporter, arrival: Double)?
+    /// When the query for ``counts`` was sent. A late reply to an earlier query must not replace newer counts.
+    private var countsAskedAt = -Double.infinity
     private var lateSince: [HealthReporter: Double] = [:]
     private var hasEverReplied: Set<HealthReporter> = []
     /// booking-intake's unexpired replies. The oldest shows whether the pending bookings make progress.
@@ -48,13 +50,18 @@ struct RecentReplies: Sendable {
         }
     }
 
-    mutating func record(_ result: Result<ServiceHealth, ClientError>, of reporter: HealthReporter, at time: Double) {
+    mutating func record(
+        _ result: Result<ServiceHealth, ClientError>, of reporter: HealthReporter, askedAt: Double, at time: Double
+    ) {
         switch result {
         case .failure(let error): failures[reporter] = (error, time)
         case .success(let health):
             failures[reporter] = nil
             hasEverReplied.insert(reporter)
-            if !health.queues.isEmpty { counts = (health.queues, reporter, time) }
+            if askedAt > countsAskedAt, health.queues.contains(where: { $0.consumers != nil }) {
+                counts = (health.queues, reporter, time)
+                countsAskedAt = askedAt
+            }
             record(health, of: reporter, at: time)
         }
     }
@@ -111,7 +118,10 @@ struct RecentReplies: Sendable {
         for reply in current where reply.firstArrival + 0.5 < counts?.arrival ?? 0 {
             guard let replica = reply.health.replica else { continue }
             let startTime = reply.arrival - Double(replica.uptime) / 1_000
-            sample.replicas.append(HealthSample.Replica(id: replica.id, service: reporter, startTime: startTime))
+            sample.replicas.append(
+                HealthSample.Replica(
+                    id: replica.id, service: reporter, startTime: startTime,
+                    lostConnections: replica.lostConnections ?? 0, isStopping: replica.isStopping))
         }
         let rates = punctual.compactMap(\.rates)
         let isRateKnown = punctual.isEmpty ? sample.replicaCounts[reporter] == 0 : rates.count == punctual.count

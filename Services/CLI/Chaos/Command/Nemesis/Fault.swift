@@ -28,6 +28,7 @@ enum Fault: String, CaseIterable, Sendable {
     case postgresLocked = "postgres-locked"
     case postgresFrozen = "postgres-frozen"
     case postgresFailover = "postgres-failover"
+    case standbyAbsent = "standby-absent"
     case redisKilled = "redis-killed"
     case redisRestarted = "redis-restarted"
     case redisWiped = "redis-wiped"
@@ -67,6 +68,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .postgresFrozen: "SIGSTOP of PostgreSQL"
         case .postgresFailover:
             "SIGKILL of PostgreSQL without a restart; its synchronous standby is promoted, and gets a new standby"
+        case .standbyAbsent: "PostgreSQL's synchronous standby is stopped, so no commit completes"
         case .redisKilled: "SIGKILL of Redis"
         case .redisRestarted: "Redis is stopped, and started again at once"
         case .redisWiped: "Redis loses all its data (FLUSHALL)"
@@ -107,7 +109,7 @@ enum Fault: String, CaseIterable, Sendable {
             .services
         case .rabbitmqStopped, .rabbitmqKilled, .rabbitmqMemory, .rabbitmqDisk, .queueDeleted, .connectionsClosed,
             .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
-            .redisKilled, .redisRestarted, .redisWiped, .powerCut:
+            .standbyAbsent, .redisKilled, .redisRestarted, .redisWiped, .powerCut:
             .servers
         case .listenerRefuses, .postgresDumped, .postgresPublished, .rowLocked, .postgresScarce: .operations
         }
@@ -142,6 +144,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .networkRefused, .postgresLocked, .postgresFrozen, .rabbitmqMemory, .rabbitmqDisk: 4...12
         case .rabbitmqStopped, .rabbitmqKilled, .postgresKilled, .redisKilled, .powerCut: 0...5
         case .postgresFull: 5...10
+        case .standbyAbsent: 5...15
         case .cutOff, .rowLocked: 5...40
         case .listenerRefuses, .postgresDumped, .postgresScarce: 3...40
         case .postgresPublished: 3...3
@@ -155,7 +158,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .rabbitmqStopped, .powerCut: 14
         case .rabbitmqKilled, .rollingRestart: 6
         case .clock: 5
-        case .postgresFailover: 3
+        case .postgresFailover, .standbyAbsent: 3
         case .postgresFull, .rabbitmqMemory, .rabbitmqDisk: 1.5
         default: 0.5
         }

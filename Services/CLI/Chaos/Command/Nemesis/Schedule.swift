@@ -143,6 +143,7 @@ private struct LanePlanner {
             .postgresDumped, .postgresPublished, .rowLocked, .postgresScarce:
             .server("postgres")
         case .redisKilled, .redisRestarted, .redisWiped: .server("redis")
+        case .standbyAbsent: .server("standby")
         case .powerCut: .server("all")
         }
     }

@@ -6,7 +6,7 @@ extension Testbed {
     /// Injects a fault of a server, and repairs it at `faultEnd`.
     func injectServerFault(_ fault: Fault, _ server: String, until faultEnd: ContinuousClock.Instant) async throws {
         switch fault {
-        case .rabbitmqStopped, .postgresRestarted, .redisRestarted:
+        case .rabbitmqStopped, .postgresRestarted, .redisRestarted, .standbyAbsent:
             try await privateServers.act("stop", server)
             try await pause(until: faultEnd)
             try await privateServers.act("start", server)

@@ -48,7 +48,7 @@ enum Report {
     private static func observed(_ picture: SystemPicture) -> HTML {
         tag("section") {
             tag("h2") { "Observed changes" }
-            picture.incidentList(limit: 20)
+            picture.incidentList
         }
     }
 

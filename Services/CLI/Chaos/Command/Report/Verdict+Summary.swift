@@ -1,7 +1,10 @@
 import CarameloLanguages
 
 extension Verdict {
-    /// The result in one line, such as `180,231 commands, 173 kills: nothing lost, nothing done twice`.
+    /// What a valid run has shown. It says nothing about mails, which no run checks.
+    static let claim = "no command lost, none executed twice"
+
+    /// The size and the result of the run in one line.
     var sentence: String { "\(commandsAndKills): \(result)" }
 
     /// The size of the run. Against an installation, the run cannot know whether or why other replicas have ended.
@@ -12,7 +15,7 @@ extension Verdict {
     }
 
     private var result: String {
-        if isValid { return "nothing lost, nothing done twice" }
+        if isValid { return Self.claim }
         let wrong = [
             (counts.lost, "lost"), (counts.duplicated, "duplicated"), (counts.unexpected, "unexpected"),
             (counts.bystanders, counts.bystanders == 1 ? "bystander" : "bystanders"),
