@@ -8,34 +8,65 @@ import Testing
 /// The services must survive a failover without a restart.
 @Suite("Database failover", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct DatabaseFailoverTests {
-    @Test("bookings continue with a PostgreSQL standby after the primary is lost")
-    func postgres() async throws {
-        try await PrivateServers.with("failover", only: "postgres") { privateServers in
+    @Test("bookings continue after a PostgreSQL failover with the manual's statements", arguments: [2, 3])
+    func postgres(servers: Int) async throws {
+        let manual = try String(contentsOf: projectFile("docs/operating/failover.md"), encoding: .utf8)
+        let blocks = manual.matches(of: /(?s)```sql\n(.*?)```/).map(\.1)
+        try #require(blocks.count == 4)
+        let (onAll, follow, promote, alone) = (blocks[0], blocks[1], blocks[2], blocks[3])
+        try await PrivateServers.with("failover-\(servers)", only: "postgres") { privateServers in
             try await TestSystem.with([], servers: privateServers.servers) { system in
-                let standby = try await ExtraServer.standby(of: privateServers.servers.postgresPort)
-                let hosts = "127.0.0.1:\(standby.port),127.0.0.1:\(privateServers.servers.postgresPort)"
+                let primary = privateServers.servers.postgresPort
+                var standbys: [ExtraServer] = []
+                for _ in 2...servers { standbys.append(try await ExtraServer.standby(of: primary)) }
+                let ports = [primary] + standbys.map { "\($0.port)" }
+                func execute(_ block: Substring, on server: Int, primary: Int = 1) async throws {
+                    let database = PostgresConnection(
+                        url: "postgres://postgres@127.0.0.1:\(ports[server - 1])/postgres?target_session_attrs=any",
+                        applicationName: "tests", connectSeconds: 60)
+                    try await eventually("db\(server) is up") { try await database.query("SELECT 1").count == 1 }
+                    let script = block.replacing("PRIMARY", with: "127.0.0.1 port=\(ports[primary - 1])")
+                        .replacing("USER", with: "postgres").replacing("NAME", with: "db\(server)")
+                    for line in script.split(separator: "\n") { try await database.execute(script: String(line)) }
+                    await database.close()
+                }
+                for server in 1...servers { try await execute(onAll, on: server) }
+                for server in 2...servers { try await execute(follow, on: server) }
+                let hosts = ports.reversed().map { "127.0.0.1:\($0)" }.joined(separator: ",")
                 let url = "postgres://postgres@\(hosts)/\(system.name)"
                 try system.start("booking-intake", environment: ["DATABASE_URL": url])
                 try system.start("pricing")
                 try await system.ready()
                 #expect(try await system.book().status == .confirmed)
-                let database = PostgresConnection(
-                    url: "postgres://postgres@127.0.0.1:\(standby.port)/\(system.name)?target_session_attrs=any",
-                    applicationName: "tests")
-                let confirmed = "SELECT count(*) FROM bookings WHERE status = 'confirmed'"
-                try await eventually("the standby has the booking") {
-                    try await database.query(confirmed)[0].int(0) == 1
-                }
 
                 try await privateServers.act("kill", "postgres")
-                _ = try await database.query("SELECT pg_promote()")
+                var positions: [Int: Int] = [:]
+                for server in 2...servers { positions[server] = try await finalPosition(ports[server - 1]) }
+                let next = try #require(positions.max { $0.value < $1.value }?.key)
+                try await execute(promote, on: next)
+                for other in positions.keys where other != next { try await execute(follow, on: other, primary: next) }
+                if servers == 2 { try await execute(alone, on: next) }
                 for _ in 1...3 { #expect(try await system.book().status == .confirmed) }
-                #expect(try await database.query(confirmed)[0].int(0) == 4)
+                let database = PostgresConnection(url: url, applicationName: "tests", connectSeconds: 60)
+                let confirmed = try await database.query("SELECT count(*) FROM bookings WHERE status = 'confirmed'")
+                #expect(try confirmed[0].int(0) == 4)
                 try await system.ready()
                 await database.close()
                 await system.endServices()
+                withExtendedLifetime(standbys) {}
             }
         }
+    }
+
+    /// How much of the log a standby has received from its lost primary.
+    private func finalPosition(_ port: String) async throws -> Int {
+        let standby = PostgresConnection(
+            url: "postgres://postgres@127.0.0.1:\(port)/postgres?target_session_attrs=any", applicationName: "tests",
+            connectSeconds: 60)
+        try await eventually("the stream has ended") {
+            try await standby.query("SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'").isEmpty
+        }
+        return try await standby.query("SELECT (pg_last_wal_receive_lsn() - '0/0')::bigint")[0].int(0)
     }
 
     @Test("bookings are counted in the former replica after a Redis failover")
