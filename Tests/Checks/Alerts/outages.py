@@ -76,7 +76,7 @@ def database_read_only(system):
 
 def standby_absent(system):
     system.sql("ALTER SYSTEM SET synchronous_standby_names = 'absent'; SELECT pg_reload_conf()")
-    yield 'alertname=~"CarameloBookingsStalled|CarameloServiceNotReady"', "synchronous standby"
+    yield not_ready("booking-intake"), "waits for its synchronous standby"
     system.sql("ALTER SYSTEM RESET synchronous_standby_names; SELECT pg_reload_conf()")
 
 

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from harness import Servers, require
+from harness import Servers, redis, require
 
 from . import outages
 from .deployment import Deployment, unused_port
@@ -48,6 +48,14 @@ def test_healthy_system_raises_no_alert(system, request):
     with system.bookings(per_second=50):
         prometheus.wait_for("caramelo_booking_duration_seconds_count > 0")
         assert_silence(prometheus)
+
+
+def test_warning_is_reported_until_it_is_corrected(system, accelerated):
+    warning = ALERTS % 'alertname="CarameloReplicaWarning",alertstate="firing",part="Redis evictions"'
+    redis(system.env["REDIS_URL"], "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
+    accelerated.wait_for(warning)
+    redis(system.env["REDIS_URL"], "CONFIG", "SET", "maxmemory-policy", "noeviction")
+    accelerated.wait_for_none(warning)
 
 
 @pytest.mark.parametrize("outage", [*outages.QUICK, *(pytest.param(outage, marks=pytest.mark.long) for outage in outages.LONG)])

@@ -180,6 +180,18 @@ tests:
           - {labels: 'ALERTS{alertname="CarameloBacklogGrows",alertstate="firing",queue="stats.settled",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarameloLongWait",alertstate="firing",queue="stats.settled",severity="warning"}', value: 1}
 
+  - name: one login stays refused, and another only during a change of its password
+    interval: 30s
+    input_series:
+      - {series: 'caramelo_warning{service="pricing",part="RabbitMQ login",pod="a"}', values: '0x10 1x30'}
+      - {series: 'caramelo_warning{service="pricing",part="RabbitMQ login",pod="b"}', values: '0x40'}
+      - {series: 'caramelo_warning{service="stats",part="Redis login",pod="c"}', values: '0x25 1x6 0x9'}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 15m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarameloReplicaWarning",alertstate="firing",service="pricing",part="RabbitMQ login",severity="warning"}', value: 1}
+
   - name: messages wait long although they are processed, and database connections run out
     interval: 30s
     input_series:

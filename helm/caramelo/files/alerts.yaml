@@ -332,6 +332,14 @@ groups:
           summary: '{{ $value }} tasks of {{ $labels.service }} wait for a connection to PostgreSQL'
           description: All connections of its pool have been in use for five minutes.
           runbook_url: helm/README.md#caramelopoolexhausted
+      - alert: CarameloReplicaWarning
+        expr: max by (namespace, service, part) (caramelo_warning) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.service }} works, but needs attention: {{ $labels.part }}'
+          description: Work can stop at the next reconnection, or data can be lost. Run `bookings health` to see the cause.
+          runbook_url: helm/README.md#carameloreplicawarning
       - alert: CarameloServiceDown
         # ./dev generate writes this list. A service that is off has no targets, and so raises no alert.
         expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
