@@ -6,6 +6,7 @@ declare -rA PACKAGES_OF=(
     [lint]="shellcheck mypy pyflakes3 $PYTEST"
     [libraries]=${LIBRARIES[*]}
     [mail]=$MAIL
+    [relays]=mmdebstrap
     [power]=$POWER_CUTS
     [chaos]="faketime iproute2 iptables $POWER_CUTS"
     [integration]="$MAIL faketime pgbouncer prometheus python3-venv"

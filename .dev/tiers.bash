@@ -109,6 +109,7 @@ declare_long_searches() {
     part long chaos debug chaos "600 s of all faults, with crash points" long_chaos
     part long diagnosis release root,tests,chaos "The diagnosis of every fault" test_diagnosis all
     part long chaos release alerts "The alerts in all other outages" long_python_tests Alerts
+    part long relays release root,pika,relays "A cancelled flight through Exim and Postfix" python_tests Relays
     part long cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
     part long cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
     part long cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50

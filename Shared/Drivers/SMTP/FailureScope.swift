@@ -12,6 +12,8 @@ package enum FailureScope: Sendable, CaseIterable {
         // The subjects of RFC 3463 are 1 (addressing), 2 (mailbox), 3 (mail system) and 7 (policy). The reply code 451
         // is a local error of the server (RFC 5321).
         switch RefusalCause.status(reply)?.subject {
+        // A permanent code may be about this mail, its recipient or the sender, unless it names a full mailbox.
+        case _ where reply.hasPrefix("5"): self = RefusalCause.status(reply) ?? (0, 0) == (2, 2) ? .mailbox : .unknown
         case 1, 2: self = .mailbox
         case 3, 7: self = .server
         case nil where reply.hasPrefix("451"): self = .server

@@ -59,6 +59,8 @@ package actor SMTPClient {
                 pool.endSending(connection, isUsable: false)
                 // The silence has already been recorded, and the server may have recovered since.
                 if error.isAbandoned { throw error }
+                // The server may have closed the idle connections too, and each of them would repeat the login.
+                if error.isLoginRefusal { pool.closeIdle() }
                 // A quick refusal may mean that the server limits the number of connections.
                 if pool.count > 0, !error.mayHaveArrived, .now < deadline {
                     pool.stopGrowing()

@@ -1,4 +1,5 @@
 import CarameloConnections
+import CarameloLocking
 
 /// A connection to a mail server, which sends one mail at a time on its own thread.
 ///
@@ -25,7 +26,7 @@ actor SMTPConnection {
     /// - Parameter sender: if given, the server must also accept this address in MAIL FROM.
     /// - Throws: ``SMTPUnavailable`` if the check fails.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
-        try retryingIfClosed { link throws(SMTPUnavailable) in try link.check(from: sender, within: limit) }
+        try retryingIfStale { link throws(SMTPUnavailable) in try link.check(from: sender, within: limit) }
     }
 
     /// Runs a check and returns its error; `nil` if the check passes.
@@ -41,7 +42,7 @@ actor SMTPConnection {
     /// Whether the server accepts the sender or the postmaster of its domain as a recipient. Every domain must have a
     /// postmaster (RFC 5321, section 4.5.1). No mail is sent.
     func acceptsRecipients(from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
-        try retryingIfClosed { link throws(SMTPUnavailable) in
+        try retryingIfStale { link throws(SMTPUnavailable) in
             for case let recipient? in [sender, MailAddress("postmaster@" + sender.domain)] {
                 if try link.accepts(recipient, from: sender, within: timeouts.shortCheck) { return true }
             }
@@ -74,7 +75,8 @@ actor SMTPConnection {
             return .refused(.recipient("the address is not ASCII, and the server does not support SMTPUTF8"))
         }
         let bytes = mail.bytes
-        return try retryingIfClosed { link throws(SMTPUnavailable) in
+        if link?.isUsedUp == true { close() }
+        return try retryingIfStale { link throws(SMTPUnavailable) in
             try link.send(bytes, from: mail.from.address, to: recipient)
         }
     }
@@ -85,27 +87,27 @@ actor SMTPConnection {
         return link?.hasUTF8 ?? false
     }
 
-    /// Runs an action, and retries it once if the server has closed the connection since its last use. Servers close
-    /// connections that are idle or have carried the maximum number of mails.
-    private func retryingIfClosed<Result>(_ action: (SMTPLink) throws(SMTPUnavailable) -> Result)
+    /// Runs an action, and retries it once on a new connection if it fails on a used connection. Servers end sessions
+    /// that are idle or have carried too many commands, and announce that with various codes.
+    private func retryingIfStale<Result>(_ action: (SMTPLink) throws(SMTPUnavailable) -> Result)
         throws(SMTPUnavailable) -> Result
     {
-        let link = try openLink()
+        let token = try server.tokenFile.map(AccessToken.read)
+        let isNew = link == nil
+        if isNew, let refusal = timeouts.loginBackoff.withLock({ $0.admit(token: token) }) { throw refusal }
+        // The link is discarded after any failure. A new link also reloads the CA file.
+        let current: SMTPLink
+        if let open = link.take() { current = open } else { current = try SMTPLink(server: server, timeouts: timeouts) }
         do throws(SMTPUnavailable) {
-            return try action(link)
+            if let token { try current.setToken(token) }
+            let result = try action(current)
+            if isNew { timeouts.loginBackoff.withLock { $0.recordSuccess() } }
+            link = current
+            return result
         } catch {
-            let wasStale = error.isClosed && link.wasReused
-            // Discard the link after any failure. A new link also reloads the CA file.
-            self.link = nil
-            guard wasStale else { throw error }
-            return try action(try openLink())
+            if error.isLoginRefusal { timeouts.loginBackoff.withLock { $0.recordRefusal(error, token: token) } }
+            guard !isNew, error.isPrompt, current.wasReused else { throw error }
+            return try retryingIfStale(action)
         }
-    }
-
-    private func openLink() throws(SMTPUnavailable) -> SMTPLink {
-        if let link { return link }
-        let opened = try SMTPLink(server: server, timeouts: timeouts)
-        link = opened
-        return opened
     }
 }

@@ -9,7 +9,7 @@ import CarameloCCurl
     private let errorBuffer: UnsafeMutablePointer<CChar>
     private let transfer: SMTPTransfer
     private let timeouts: SMTPTimeouts
-    private let tokenFile: String?
+    private var mailCount = 0
     /// Whether the short connect timeout has been replaced by the longer timeout for the login.
     private var hasConnected = false
 
@@ -19,7 +19,6 @@ import CarameloCCurl
     /// Configures the handle. The first transfer opens the connection.
     init(server: SMTPServer, timeouts: SMTPTimeouts) throws(SMTPUnavailable) {
         self.timeouts = timeouts
-        tokenFile = server.tokenFile
         transfer = SMTPTransfer(timeouts)
         caramelo_curl_block_sigpipe()
         guard Self.isSetUp, let opened = unsafe curl_easy_init() else {
@@ -40,7 +39,7 @@ import CarameloCCurl
         try set(CURLOPT_SERVER_RESPONSE_TIMEOUT, 3_600)
         try configureTLS(server)
         if let user = server.user { try set(CURLOPT_USERNAME, user) }
-        if tokenFile != nil { try set(CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2") }
+        if server.tokenFile != nil { try set(CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2") }
         if let password = server.password {
             try set(CURLOPT_PASSWORD, password)
             // libcurl would try NTLM and Kerberos first, and fail.
@@ -58,6 +57,10 @@ import CarameloCCurl
 
     /// Whether the last transfer reused an open connection.
     var wasReused: Bool { unsafe caramelo_curl_new_connections(handle) == 0 }
+
+    /// Whether the next mail needs a new connection. By default, Exim accepts the mails after a session's tenth, but
+    /// leaves them for its next queue run (`smtp_accept_queue_per_connection`).
+    var isUsedUp: Bool { transfer.dialogue.isExim && mailCount >= 10 }
 
     /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     var hasUTF8: Bool? { transfer.dialogue.hasUTF8 }
@@ -85,7 +88,6 @@ import CarameloCCurl
     private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable)
         -> Bool
     {
-        try renewToken()
         try set(CURLOPT_UPLOAD, 0)
         try set(CURLOPT_NOBODY, 1)
         // libcurl percent-decodes a custom command.
@@ -106,7 +108,7 @@ import CarameloCCurl
     func send(_ mail: [UInt8], from sender: MailAddress, to recipient: MailAddress) throws(SMTPUnavailable)
         -> SMTPResult
     {
-        try renewToken()
+        mailCount += 1
         try set(CURLOPT_NOBODY, 0)
         try set(CURLOPT_UPLOAD, 1)
         try set(CURLOPT_MAIL_FROM, sender.description)
@@ -124,11 +126,8 @@ import CarameloCCurl
         return code == CURLE_OK ? .sent : try classify(code)
     }
 
-    /// Reads the token before each transfer, because libcurl may log in again at any of them.
-    private func renewToken() throws(SMTPUnavailable) {
-        guard let tokenFile else { return }
-        try set(CURLOPT_XOAUTH2_BEARER, try AccessToken.read(from: tokenFile))
-    }
+    /// Call this before each transfer, because libcurl may log in again at any of them.
+    func setToken(_ token: String) throws(SMTPUnavailable) { try set(CURLOPT_XOAUTH2_BEARER, token) }
 
     private func perform(_ mail: [UInt8], within limit: Duration? = nil) -> CURLcode {
         transfer.start(mail, within: limit)

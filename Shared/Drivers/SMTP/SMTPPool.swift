@@ -104,9 +104,13 @@ struct SMTPPool {
     /// Fails the waiting mails, closes the idle connections and lifts the cap. Call it when the server is unavailable.
     mutating func reset(because failure: SMTPUnavailable) {
         dismiss(with: .failure(failure))
+        closeIdle()
+        limit = nil
+    }
+
+    mutating func closeIdle() {
         for connection in idle { connection.closeLater() }
         idle = []
-        limit = nil
     }
 
     private mutating func release(_ connection: SMTPConnection, isUsable: Bool) {

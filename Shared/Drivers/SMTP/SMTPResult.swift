@@ -34,8 +34,9 @@ package enum SMTPRefusal: Sendable, Equatable {
 package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
     /// The server's reply or the error, and the SMTP step at which it occurred.
     package let description: String
-    /// Whether the server closed the connection; false if it was silent or refused something.
-    let isClosed: Bool
+    /// Whether the server has refused something or has closed the connection, as opposed to being silent.
+    let isPrompt: Bool
+    var isLoginRefusal = false
     /// Whether the transfer was abandoned because of a silent server; see ``SMTPSilenceDetector``.
     var isAbandoned = false
     /// Whether the whole mail was transmitted, so that the server may have accepted it.
@@ -43,9 +44,9 @@ package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
 
     static let silent = SMTPUnavailable("the server does not respond on any connection")
 
-    init(_ description: String, isClosed: Bool = false) {
+    init(_ description: String, isPrompt: Bool = false) {
         self.description = description
-        self.isClosed = isClosed
+        self.isPrompt = isPrompt
     }
 }
 
@@ -62,7 +63,7 @@ extension SMTPDialogue {
     func classify(failure: String, isTimeout: Bool) throws(SMTPUnavailable) -> SMTPResult {
         guard let code else {
             if isMailSent { return .unanswered(failure) }
-            throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)
+            throw SMTPUnavailable("\(failure) (\(stageDescription))", isPrompt: !isTimeout)
         }
         let isMailSpecific = stage == .recipient || stage == .content
         let mayBeThrottling = isMailSpecific || stage == .sender
@@ -72,18 +73,22 @@ extension SMTPDialogue {
         // The status subjects 1, 2 and 7 (RFC 3463) concern one address, mailbox or policy. Such a reply defers only
         // this mail, even if the server also closes the connection with 421.
         case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .deferred(text)
+        // MAIL announces the size of the mail.
+        case 5 where stage == .sender && RefusalCause(text, at: stage) == .content: return .refused(.content(text))
         // These replies are not specific to this mail.
         case 4...5 where code == Self.closingCode || Self.loginCodes.contains(code) || !isMailSpecific:
-            throw SMTPUnavailable("\(text) (\(stageDescription))", isClosed: code == Self.closingCode)
+            var refusal = SMTPUnavailable("\(text) (\(stageDescription))", isPrompt: true)
+            refusal.isLoginRefusal = stage == .login
+            throw refusal
         case 4: return .deferred(text)
         case 5:
-            return switch RefusalCause(code: code, text: text, atRecipient: stage == .recipient) {
+            return switch RefusalCause(text, at: stage) {
             case .recipient: .refused(.recipient(text))
             case .content: .refused(.content(text))
             case .transient: .deferred(text)
             }
         case 2 where stage == .content: return .sent
-        default: throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)
+        default: throw SMTPUnavailable("\(failure) (\(stageDescription))", isPrompt: !isTimeout)
         }
     }
 

@@ -30,6 +30,7 @@ final class SMTPTimeouts: Sendable {
     let shortCheck: Duration
     /// Detects a server that responds on no connection, so that mails can fail before their timeouts expire.
     let silence: SMTPSilenceDetector
+    let loginBackoff = Locked(LoginBackoff())
 
     private let shutdownDeadline = Locked<ContinuousClock.Instant?>(nil)
 

@@ -115,6 +115,8 @@ struct SMTPDialogue {
     private(set) var isMailSent = false
     /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     private(set) var hasUTF8: Bool?
+    /// Whether the server is Exim. Hosts can change its greeting, so its reply to a mail counts too.
+    private(set) var isExim = false
     private var isReplyComplete = true
     /// The reply to QUIT is ignored, so that it does not overwrite the refusal that preceded it.
     private var isQuitSent = false
@@ -163,6 +165,7 @@ struct SMTPDialogue {
         if isReplyComplete { text = "" }
         isReplyComplete = line.dropFirst(3).first != "-"
         code = Int(line.prefix(3))
+        if code == 220 && line.contains("Exim") || line.hasPrefix("250 OK id=") { isExim = true }
         if text.count < Self.maxTextLength { text += (text.isEmpty ? "" : " ") + line.prefix(Self.maxTextLength) }
         if stage == .greeting, hasUTF8 == false, line.dropFirst(4).uppercased() == "SMTPUTF8" { hasUTF8 = true }
     }

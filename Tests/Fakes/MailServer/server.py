@@ -70,7 +70,7 @@ class Server(SMTP):
     async def smtp_MAIL(self, arg):
         await asyncio.sleep(options.get("delays", {}).get("MAIL", 0))
         if options.get("mails_per_connection") == self.mails:
-            await self.push("421 4.7.0 too many mails for one connection")
+            await self.push(options.get("farewell", "421 4.7.0 too many mails for one connection"))
         elif options.get("refuses_sender"):
             await self.push("550 5.1.8 sender address refused")
         else:
@@ -122,7 +122,7 @@ class Handler:
 
     async def take(self, server, session, envelope):
         if envelope.rcpt_tos[0].startswith("unwanted"):
-            return "554 5.7.1 unwanted content"
+            return "554 5.6.0 unwanted content"
         if envelope.rcpt_tos[0].startswith("silent"):
             await asyncio.sleep(3600)
         if envelope.rcpt_tos[0].startswith("slow"):

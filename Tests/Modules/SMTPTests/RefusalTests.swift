@@ -21,13 +21,13 @@ struct RefusalTests {
         arguments: [
             "550 5.1.1 <a@b>: Recipient address rejected: User unknown in local recipient table",
             "550 5.1.1 <a@b>: Recipient address rejected: User unknown in relay recipient table",
-            "550 5.1.1 <jspfeiffer@example.com>... User unknown", "550 <sandbox@example.com> unknown",
-            "550 no mailbox jspfeiffer", "550 5.1.1 No such user; see your account's address book",
+            "550 5.1.1 <jspfeiffer@example.com>... User unknown", "550 <sender@example.com> Unknown user",
+            "550 5.1.1 No such user; see your account's address book",
             "504 5.5.2 <a@b>: Recipient address rejected: need fully-qualified address",
             "550 5.4.1 Recipient address rejected: Access denied. [AM6EUR05FT031.eop-eur05.prod]",
             "501 5.1.3 Bad recipient address syntax", "550 5.1.10 RESOLVER.ADR.RecipientNotFound; not found",
             "550 5.2.1 The email account that you tried to reach is disabled", "550 Unrouteable address",
-            "553 sorry, that domain isn't allowed", "556 5.1.10 Recipient address has null MX",
+            "556 5.1.10 Recipient address has null MX",
         ])
     func recipient(_ reply: String) throws {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .refused(.recipient(reply)))
@@ -50,6 +50,7 @@ struct RefusalTests {
             "550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain", "550 Sender verify failed",
             "552 5.2.2 The email account that you tried to reach is over quota", "452 4.2.2 Mailbox full",
             "550 5.4.5 Daily user sending limit exceeded", "503 bad sequence of commands", "521 no mail here",
+            "553 sorry, that domain isn't allowed", "550 5.4.6 Unusual sending activity detected", "550 Konto gesperrt",
         ])
     func later(_ reply: String) throws {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))
@@ -81,9 +82,9 @@ struct RefusalTests {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))
     }
 
-    @Test("after DATA are permanent only if they concern the content")
+    @Test("after DATA are permanent only if they name the size or the format")
     func content() throws {
-        for reply in ["554 5.7.1 Spam message rejected", "552 5.3.4 Message too big", "550 5.6.0 bad", "554 no"] {
+        for reply in ["552 5.3.4 Message too big", "550 5.6.0 bad"] {
             #expect(try classify(reply, after: "DATA") == .refused(.content(reply)))
         }
         for reply in [
@@ -97,6 +98,8 @@ struct RefusalTests {
             "550 5.7.60 SMTP; Client does not have permissions to send as this sender",
             "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
             "550 The from address does not match a verified Sender Identity",
+            "554 5.7.1 Spam message rejected", "554 no", "550 5.4.6 Unusual sending activity detected",
+            "550 5.2.251 Sender throttled", "554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException",
         ] {
             #expect(try classify(reply, after: "DATA") == .deferred(reply), "\(reply)")
         }

@@ -74,7 +74,7 @@ struct SendingTests {
         let later = try await connection.send(try mail(to: "later@example.com"))
         #expect(later == .deferred("451 4.2.0 try again later"))
         let unwanted = try await connection.send(try mail(to: "unwanted@example.com"))
-        #expect(unwanted == .refused(.content("554 5.7.1 unwanted content")))
+        #expect(unwanted == .refused(.content("554 5.6.0 unwanted content")))
         #expect(try await connection.send(try mail()) == .sent)
     }
 

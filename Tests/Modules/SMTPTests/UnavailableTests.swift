@@ -47,14 +47,38 @@ struct UnavailableTests {
         #expect(report.mails.map(\.messageID) == ["<request-1.confirmed@example.com>", "<2@example.com>"])
     }
 
-    @Test("The client reconnects if the server limits the mails per connection")
-    func fewMails() async throws {
-        let server = try MailServer(#"{"mails_per_connection": 2}"#)
+    @Test(
+        "The client reconnects if the server limits the mails per connection",
+        arguments: ["421 4.7.0 Bye", "451 4.4.2 Timeout", "554 Too many commands"])
+    func fewMails(farewell: String) async throws {
+        let server = try MailServer(#"{"mails_per_connection": 2, "farewell": "\#(farewell)"}"#)
         defer { server.stop() }
         let connection = try connect(server)
         for number in 1...5 { #expect(try await connection.send(try mail(id: "\(number)")) == .sent) }
         let report = try server.report()
         #expect(report.connections == 3 && report.mails.count == 5)
+    }
+
+    @Test("A refused login is repeated after growing delays, and at once with a new token")
+    func loginBackoff() {
+        var backoff = LoginBackoff()
+        let start = ContinuousClock.now
+        let attempts = (0...1_200).filter { second in
+            guard backoff.admit(token: "old", at: start + .seconds(second)) == nil else { return false }
+            backoff.recordRefusal(SMTPUnavailable("535"), token: "old", at: start + .seconds(second))
+            return true
+        }
+        #expect(attempts == [0, 4, 12, 28, 60, 124, 252, 508, 808, 1_108])
+        #expect(backoff.admit(token: "new", at: start + .seconds(1_200)) == nil)
+    }
+
+    @Test("Waiting mails do not each repeat a refused login")
+    func refusedLogin() async throws {
+        let server = try MailServer(#"{"login": ["user", "word"]}"#)
+        defer { server.stop() }
+        let connection = try connect(server, login: "user:wrong@", option: "?starttls=never")
+        for _ in 1...50 { await #expect(throws: SMTPUnavailable.self) { try await connection.send(try mail()) } }
+        #expect(try server.report().connections < 10)
     }
 
     @Test("A server that went away and came back is used again")
