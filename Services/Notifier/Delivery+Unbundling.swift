@@ -8,7 +8,7 @@ import CarameloRuntime
 /// would repeat the mails that were already sent. Single events from the same exchange are republished too, so that the
 /// queue keeps its order.
 extension Delivery {
-    /// The header that marks the copy of a redelivered event, whose mail another replica may have sent.
+    /// The header that marks the copy of an event whose mail may have been sent.
     private static let redeliveredHeader = "caramelo-redelivered"
 
     /// Whether the event comes from the exchange for bundles, and so may share its message with other events.
@@ -18,7 +18,6 @@ extension Delivery {
     /// - Parameter target: the queue; nil for the queue that the event came from.
     func unbundled(to target: String? = nil) -> OutgoingMessage {
         var message = forOwnQueue.message
-        if isRedelivered { message.headers[Self.redeliveredHeader] = .bool(true) }
         // A queue rejects a command from the main exchange unless the queue is bound for that command. So the copy is
         // marked as coming from the default exchange.
         if target != nil, exchange == Exchange.main { message.headers[FailureHeader.exchange] = .text("") }
@@ -35,11 +34,24 @@ extension Delivery {
         }
     }
 
-    /// The disposition for a mail that has not been tried yet. It uses no attempt, and preserves ``mayHaveBeenSent``.
-    var requeued: Disposition { isRedelivered ? .done([unbundled()]) : .requeue }
+    /// Whether a replica may already have sent the event's mail.
+    var mayHaveBeenSent: Bool { isRedelivered || isQuarantined || isMarked }
 
-    /// Whether the event was delivered to a replica before, so that its mail may already have been sent.
-    var mayHaveBeenSent: Bool {
-        isRedelivered || (isFromDefaultExchange && message.headers[Self.redeliveredHeader] != nil)
+    private var isMarked: Bool { isFromDefaultExchange && message.headers[Self.redeliveredHeader] != nil }
+
+    /// Changes a disposition so that the event's copies have ``mayHaveBeenSent``. The runtime's own copies keep that
+    /// mark but cannot add it, so the first retry is replaced by a marked copy.
+    func markingDoubt(in disposition: Disposition) -> Disposition {
+        func marked(_ copy: OutgoingMessage) -> OutgoingMessage {
+            var message = copy.message
+            message.headers[Self.redeliveredHeader] = .bool(true)
+            return OutgoingMessage(to: copy.exchange, routingKey: copy.routingKey, message: message)
+        }
+        return switch disposition {
+        case _ where isMarked: disposition
+        case .done(let copies, _): .done(copies.map(marked))
+        case .retry, .retryForDays, .requeue, .setAside: isReplay ? disposition : .done([marked(unbundled())])
+        case .deadLetter, .stored: disposition
+        }
     }
 }

@@ -22,8 +22,6 @@ protocol Intake: Sendable {
     func lookUp(_ lookups: [BookingLookup]) async -> [Lookup]
     /// - Returns: false if publishing has failed and must be retried.
     func publish(_ reports: MailReports) async -> Bool
-    /// - Returns: false if publishing has failed and must be retried.
-    func publish(_ followUp: FollowUp) async -> Bool
 }
 
 extension Intake {
@@ -35,7 +33,6 @@ extension Intake {
 /// The implementation of ``Intake`` that uses the broker. It has its own connections, so that its failures do not
 /// affect the consumers of mails.
 final class RemoteIntake: Intake {
-    private let queries: QueryClient
     private let batcher: LookupBatcher
     /// Reports have their own connection, because the broker closes the channel if it refuses a report.
     private let reports: BookingClient
@@ -52,7 +49,7 @@ final class RemoteIntake: Intake {
                 "query.booking was refused or timed out: mails may be outdated, or go to erased customers",
                 metadata: ["error": "\(error)"])
         }
-        queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
+        let queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
         batcher = LookupBatcher(queries, breaker: breaker)
         reports = BookingClient(service.name, of: service)
         logger = service.logger
@@ -73,8 +70,4 @@ final class RemoteIntake: Intake {
         }
     }
 
-    func publish(_ followUp: FollowUp) async -> Bool {
-        let message = ClientMessage(FollowUp.routingKey, JSON.encode(followUp), to: "", messageID: followUp.id)
-        return (try? await queries.connection.publish(message, timeout: Self.timeout)) != nil
-    }
 }

@@ -35,11 +35,18 @@ struct Notification: Sendable {
     var tripMail: TripMail?
     /// Why the event needs no mail; nil if it needs a mail.
     var skipReason: String?
+    /// Set if the message only asks to check a sent mail; see ``FollowUp/unchecked``.
+    var unchecked: [BookingOutcome]?
 
     private static let adultAge = 18
 
     /// Nil if the request had an invalid address.
     var email: String? { booking.email }
+    /// Whether the verifier or the benchmark has made up the address for a test of an installation.
+    var isTest: Bool {
+        guard let address = email?.lowercased() else { return false }
+        return address.hasSuffix("@example.com") && address.contains("." + Contract.testPrefix)
+    }
     /// The passenger's name, sanitised for mails; nil if the request had an invalid one.
     var name: String? { booking.passengerName?.sanitizedName }
     /// Whether the passenger is a minor, in which case somebody else reads the mail.
@@ -95,7 +102,7 @@ extension Notification {
     static func followUp(_ followUp: FollowUp) -> Self {
         Self(
             id: followUp.id, kind: .followUp, occurredAt: followUp.sentAt, booking: followUp.booking,
-            before: followUp.before)
+            before: followUp.before, unchecked: followUp.unchecked)
     }
 
     static func welcome(_ customer: CustomerRegistered) -> Self {
@@ -119,7 +126,8 @@ extension Notification {
             guard change.reason.rawValue == change.rawReason else { throw Self.unknown(reason: change.rawReason) }
             self = .change(change)
         case RoutingKey.mailRequested: self = .resent(try JSON.decode(MailRequest.self, from: delivery.body))
-        case FollowUp.routingKey: self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body))
+        case FollowUp.routingKey:
+            self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body, limit: TripMail.maxBodySize))
         default: self = .outcome(try JSON.decode(BookingOutcome.self, from: delivery.body, limit: TripMail.maxBodySize))
         }
         if tripKey != nil { tripMail = try TripMail.read(from: delivery.body) }

@@ -28,9 +28,10 @@ extension Notifications {
     func jobs(_ broker: BrokerAccess) -> [BackgroundJob] {
         guard let mailer else { return [] }
         return [
-            job("mail reports", every: .milliseconds(250)) { await reports.publish() },
-            job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) { await backlog.measure(broker) },
-            job("follow-up mails", every: .seconds(1)) { await followUps.check() },
+            job("mail reports", every: .milliseconds(250)) { await self.reports.publish() },
+            job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) {
+                await self.backlog.measure(broker)
+            },
             job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
             job("mail progress", every: .seconds(5)) {
                 broker.health.reportStall(of: QueueName.notifications, .service, mailer.monitor.stall())
@@ -38,18 +39,8 @@ extension Notifications {
         ]
     }
 
-    /// At shutdown, publishes the remaining reports and checks the latest mails. It takes at most a second.
-    func finish() async {
-        let publishing = Task { await reports.publish() }
-        let checking = Task { await followUps.check() }
-        let timer = Task.after(.seconds(1)) {
-            publishing.cancel()
-            checking.cancel()
-        }
-        await publishing.value
-        await checking.value
-        timer.cancel()
-    }
+    /// At shutdown, publishes the remaining reports. It takes at most a second.
+    func finish() async { try? await withTimeout(.seconds(1)) { await self.reports.publish() } }
 
     /// Adds the mail server's state to the reply to a health query.
     func describe(_ health: inout ServiceHealth) async {
@@ -67,7 +58,7 @@ extension Notifications {
         BackgroundJob(name, initialDelay: interval, retryDelay: interval, wokenBy: signal) {
             if Task.isShuttingDownGracefully { return .never }
             await cancelWhenGracefulShutdown(work)
-            return .after(backlog.isIdle ? max(interval, .seconds(1)) : interval)
+            return .after(self.backlog.isIdle ? max(interval, .seconds(1)) : interval)
         }
     }
 }

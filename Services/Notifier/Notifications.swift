@@ -1,48 +1,44 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import CarameloSMTP
 import Logging
 import ServiceLifecycle
 
-/// The handler of notifier's queues. It decides whether an event needs a mail, checks that the mail is still current,
-/// sends it, and logs the result. Without `SMTP_URL` it only logs.
-struct Notifications: Sendable {
+/// The handler of notifier's queues. It waits for a mail's turn, asks ``MailRules`` what to do, sends the mail, and
+/// checks the mail afterwards. Without `SMTP_URL` it only logs.
+///
+/// A message is acknowledged only if its work is finished, or if the remaining work is in a queue.
+final class Notifications: Sendable {
+    private enum Progress {
+        /// No further mail is needed for the event, apart from the follow-up in these messages.
+        case finished([OutgoingMessage])
+        /// The event returns later, or becomes a dead letter.
+        case unfinished(Disposition)
+    }
+
     /// Nil if `SMTP_URL` is not set.
     let mailer: Mailer?
     let reports: MailReporter
-    let followUps: FollowUps
-    let intake: any Intake
-    /// The ids of the events and mails that this replica has recently sent, for deduplication.
-    let mailedIDs = RecentIDs(limit: 20_000)
-    let lastMails = LastMails()
     let backlog = MailBacklog()
-    let retryQueues: RetryQueues
+    private let intake: any Intake
+    private let memory = Locked(MailMemory())
+    private let serializer = MailSerializer()
     private let logger: Logger
     private let currencyMismatch: CurrencyMismatch
-    let skippedDepartures = SkippedDepartures()
 
     init(mail: MailSettings?, intake: any Intake, retrySchedule: RetrySchedule, currency: Currency, logger: Logger) {
         let reports = MailReporter(intake)
-        let retryQueues = RetryQueues(retrySchedule)
         self.reports = reports
-        self.retryQueues = retryQueues
         self.intake = intake
         self.logger = logger
         currencyMismatch = CurrencyMismatch(own: currency, logger: logger)
-        mailer = mail.map { Mailer($0, reports: reports, retryQueues: retryQueues) }
-        followUps = FollowUps(lastMails, intake: intake)
+        mailer = mail.map { Mailer($0, reports: reports, retryQueues: RetryQueues(retrySchedule)) }
     }
 
     /// A delivery that has waited longer than this in the process is requeued. The broker's consumer timeout is 30
     /// minutes, and sending a mail may take 20 minutes.
     private static let maxWait = Duration.seconds(300)
-    /// A booking's first mail is not checked before sending if its event is younger than this.
-    private static let freshMailSeconds = 1
-    /// While booking-intake is unavailable, a mail whose event is older than this is retried instead of being sent
-    /// unchecked.
-    private static let maxUncheckedSeconds = 60
-    /// When booking-intake has been unavailable for this long, all mails are sent unchecked.
-    private static let maxOutage = Duration.seconds(900)
 
     /// Each mail is a separate batch, so that a slow mail does not delay other mails.
     var batchLimit: Int { mailer == nil ? 256 : 1 }
@@ -56,148 +52,134 @@ struct Notifications: Sendable {
 
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func handle(_ event: ReceivedEvent<Notification>) async throws -> Disposition {
-        let (notification, delivery) = (event.message, event.delivery)
-        if notification.booking.isInTripMail == true { return .done() }
+    func handle(_ received: ReceivedEvent<Notification>) async throws -> Disposition {
+        let (event, delivery) = (received.message, received.delivery)
+        if event.booking.isInTripMail == true { return .done() }
         // Rejections and welcome mails have no currency.
-        if let code = notification.booking.currency { currencyMismatch.check(code) }
-        guard let mailer, notification.email != nil else {
-            return logAndAcknowledge(notification.events, mail: mailer == nil ? "off" : "no address")
+        if let code = event.booking.currency { currencyMismatch.check(code) }
+        guard let mailer, omission(of: event) == nil else {
+            log(event.events, mail: omission(of: event) ?? "off")
+            return .done()
         }
-        if let skipReason = notification.skipReason {
-            return logAndAcknowledge(notification, mail: "left out: " + skipReason)
+        if let shown = event.unchecked { return await repeatCheck(of: shown, sentAt: event.occurredAt) }
+        switch try await process(event, delivery, mailer) {
+        case .finished(let followUps): return .done(followUps)
+        case .unfinished(let next): return isInDoubt(event, delivery) ? delivery.markingDoubt(in: next) : next
         }
+    }
+
+    /// Why the event needs no mail, whatever the booking's state is.
+    private func omission(of event: Notification) -> String? {
+        guard let settings = mailer?.settings else { return nil }
+        if event.email == nil { return "no address" }
+        if event.isTest, !settings.mailsTestBookings { return "left out: a test booking" }
+        return event.skipReason.map { "left out: " + $0 }
+    }
+
+    private func isInDoubt(_ event: Notification, _ delivery: Delivery) -> Bool {
+        delivery.mayHaveBeenSent || memory.withLock { $0.mayHaveSent(event.id) }
+    }
+
+    /// Nil if it is the mail's turn.
+    private func postponement(of event: Notification, _ delivery: Delivery, _ mailer: Mailer) async -> Disposition? {
         backlog.recordMail()
-        let isResendInUrgentQueue = notification.kind == .resent && delivery.priority == .high
-        if delivery.mayBeBundled || isResendInUrgentQueue {
-            return .done([delivery.unbundled(to: notification.queue)])
-        }
-        if delivery.wait > Self.maxWait { return delivery.requeued }
-        if delivery.priority == .low, await !backlog.waitUntilDrained() { return delivery.requeued }
-        if let disposition = await mailer.postponeIfPaused(notification, of: delivery) { return disposition }
-        if let disposition = try await mailTrip(of: notification, delivery, by: mailer) { return disposition }
-        let key = notification.kind == .welcome ? notification.id : notification.booking.requestID
-        await lastMails.serializer.begin(key, at: notification.occurredAt)
-        defer { lastMails.serializer.end(key) }
-        if mailedIDs.contains(notification.id) { return .done() }
-        return try await checkAndSend(skippedDepartures.applied(to: notification), of: delivery, by: mailer)
+        let isResendInUrgentQueue = event.kind == .resent && delivery.priority == .high
+        if delivery.mayBeBundled || isResendInUrgentQueue { return .done([delivery.unbundled(to: event.queue)]) }
+        if delivery.wait > Self.maxWait { return .requeue }
+        if delivery.priority == .low, await !backlog.waitUntilDrained() { return .requeue }
+        return await mailer.postponeIfPaused(event, of: delivery)
     }
 
-    /// Compares the mail with the booking's current state if necessary, and then sends, updates, skips or retries it.
-    func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
-        -> Disposition
+    private func process(_ event: Notification, _ delivery: Delivery, _ mailer: Mailer) async throws -> Progress {
+        if let later = await postponement(of: event, delivery, mailer) { return .unfinished(later) }
+        let keys = [event.tripKey, event.kind == .welcome ? event.id : event.booking.requestID].compactMap(\.self)
+        for key in keys { await serializer.begin(key, at: event.occurredAt) }
+        defer { keys.forEach(serializer.end) }
+
+        var rules = MailRules(
+            now: .now, isRepeat: delivery.isRepeat, isInDoubt: isInDoubt(event, delivery),
+            repeatsFailure: delivery.isReplay || delivery.isRedelivered, isUrgent: delivery.priority == .high)
+        let doubtful = rules.isInDoubt ? event.events : []
+        var decision = memory.withLock { rules.decide(event, &$0) }
+        while !Task.isShuttingDownGracefully {
+            rules.now = .now
+            switch decision {
+            case .readBooking(let event):
+                let lookup = await lookUp([event.booking])[0]
+                decision = memory.withLock { rules.decide(event, booking: lookup, &$0) }
+            case .readTrip(let event):
+                let trip = await cancelWhenGracefulShutdown { await TripView.read(for: event, from: self.intake) }
+                decision = memory.withLock { rules.decide(event, trip: trip, &$0) }
+            case .wait(let reason): return .unfinished(.retryForDays(reason))
+            case .split(let mail): return .unfinished(.done(delivery.split(mail)))
+            case .covered(let mail):
+                if !mail.members.isEmpty, event.kind != .followUp { reports.add(mail, reason: nil) }
+                decision = .skip("another mail already has the current state")
+            case .skip(let reason):
+                log(event.events, mail: "left out: " + reason)
+                return await finish(sent: nil, doubtful: doubtful)
+            case .send(let mail):
+                if let later = try await send(mail, for: event, delivery, mailer) { return .unfinished(later) }
+                return await finish(sent: mail, doubtful: doubtful)
+            }
+        }
+        return .unfinished(.requeue)
+    }
+
+    /// - Returns: nil if the server has accepted the mail.
+    private func send(_ mail: Notification, for event: Notification, _ delivery: Delivery, _ mailer: Mailer)
+        async throws -> Disposition?
     {
-        guard needsCheck(notification, delivery) else { return try await send(notification, of: delivery, by: mailer) }
-
-        let queriedAt = Timestamp.now
-        switch await cancelWhenGracefulShutdown({ await intake.booking(notification.booking.requestID) }) {
-        case .found(let booking):
-            if booking.isReplaced, notification.tripKey == nil {
-                // An exchange has replaced this booking since the event, so the booking belongs to a trip.
-                var inTrip = notification
-                inTrip.booking.replacedBy = booking.replacedBy
-                if let disposition = try await mailTrip(of: inTrip, delivery, by: mailer) { return disposition }
-            }
-            // A redelivered mail may already have been sent, and even after the mails about later changes. So it is not
-            // skipped in favour of those mails.
-            let isInDoubt = delivery.mayHaveBeenSent
-            guard let current = notification.checked(against: booking, at: queriedAt, isInDoubt: isInDoubt) else {
-                let isLateWelcome = notification.kind == .welcome && booking.status == .cancelled
-                let reason =
-                    isLateWelcome ? "the booking is cancelled" : "the address was corrected, or has been erased"
-                return logAndAcknowledge(notification, mail: "left out: " + reason)
-            }
-            if !isInDoubt { recordSkippedDeparture(of: notification, current: current) }
-            if mailedIDs.contains(current.id) || (!isInDoubt && lastMails.covers(current, since: current.occurredAt)) {
-                return logAndAcknowledge(notification, mail: "left out: another mail already has the current state")
-            }
-            return try await send(current, for: notification.id, of: delivery, by: mailer)
-        case .lost:
-            return logAndAcknowledge(notification, mail: "left out: the database has lost this outcome")
-        case .unavailable where Task.isShuttingDownGracefully:
-            return .requeue
-        case .unavailable(let time) where time < Self.maxOutage && notification.isOlder(than: Self.maxUncheckedSeconds):
-            return .retryForDays("booking-intake has not confirmed that this mail is still current")
-        case .unavailable, .refused:
-            return try await send(notification, of: delivery, by: mailer)
-        }
-    }
-
-    /// Records that an event's departure is never announced, if the updated mail names a later event's departure.
-    func recordSkippedDeparture(of event: Notification, current: Notification) {
-        if current.booking.departsAt != event.booking.departsAt, lastMails.recordSkip(event) {
-            skippedDepartures.insert(event, replacedBy: .now)
-        }
-    }
-
-    /// Whether the mail may be outdated or incomplete, so that the booking must be queried before sending.
-    func needsCheck(_ notification: Notification, _ delivery: Delivery) -> Bool {
-        if delivery.isRepeat || delivery.mayHaveBeenSent { return true }
-        if notification.isOlder(than: Self.freshMailSeconds) { return true }
-        if notification.kind == .welcome { return false }
-        let booking = notification.booking
-        // Events that were queued or stored by release 0.3 or earlier lack the departure.
-        let lacksDeparture = booking.status == .confirmed && booking.flightID != nil && booking.departsAt == nil
-        return notification.kind != .outcome || booking.status == .cancelled || lacksDeparture
-            || lastMails.hasMail(about: booking.requestID)
-    }
-
-    /// Sends a mail without a further check, and records it for deduplication and for the check after sending.
-    /// - Parameter eventID: the id of the event, if the mail may have a different id.
-    func send(
-        _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
-    ) async throws -> Disposition {
-        guard let notification = notification.members.isEmpty ? notification.withoutPastDeparture() : notification
-        else {
-            skippedDepartures.insert(notification)
-            return logAndAcknowledge(notification, mail: "left out: the new departure is in the past")
-        }
-        let sequences = notification.parts.map(lastMails.calendarSequence)
-        switch try await mailer.send(notification, of: delivery, sequences: sequences) {
+        let sequences = memory.withLock { mail.parts.map($0.calendarSequence) }
+        switch try await mailer.send(mail, of: delivery, sequences: sequences) {
         case .sent:
-            if let eventID { mailedIDs.insert(eventID) }
-            for (part, sequence) in zip(notification.parts, sequences) {
-                mailedIDs.insert(part.id)
-                lastMails.record(part, sequence: sequence)
-            }
-            if !notification.members.isEmpty {
-                // A trip is checked at once. A later check would mistake the next command for a change during sending,
-                // and cause a needless follow-up.
-                await followUps.checkNow(notification.bookings, ofMail: notification.id)
-            } else if notification.kind != .welcome {
-                lastMails.checkLater(notification.bookings, ofMail: notification.id)
-            }
-            return logAndAcknowledge(
-                notification, mail: notification.isUpdated ? "sent with the booking's current state" : "sent")
+            memory.withLock { $0.recordSent(mail, for: event.id, sequences: sequences) }
+            log(mail.parts, mail: mail.isUpdated ? "sent with the booking's current state" : "sent")
+            return nil
         case .dropped:
-            return logAndAcknowledge(notification, mail: "dropped: too many wait for this address")
-        case .notSent:
-            return delivery.requeued
-        case .inDoubt(let disposition):
-            for part in notification.parts { lastMails.forget(part) }
-            return disposition
-        case .serverLost(let failure):
-            for part in notification.parts { lastMails.forget(part) }
-            throw failure
-        case .failed(let disposition), .postponed(let disposition):
-            return disposition
+            log(mail.parts, mail: "dropped: too many wait for this address")
+            return .done()
+        case .notSent(let disposition): return disposition
+        case .inDoubt(let next):
+            memory.withLock { $0.recordDoubt(about: mail, for: event.id) }
+            return try next.get()
         }
     }
 
-    /// Logs a line for each booking that the mail is about.
+    /// Checks everything that the passenger may have been told about this message.
+    /// - Parameter doubtful: the events whose mail an earlier attempt may have sent.
+    private func finish(sent mail: Notification?, doubtful: [Notification]) async -> Progress {
+        let sentAt = Timestamp.now
+        let replaced = Set((mail?.parts ?? []).map(\.booking.requestID))
+        let told = doubtful.filter { !replaced.contains($0.booking.requestID) } + [mail].compactMap(\.self)
+        // Rejections and cancellations are final, so they need no check.
+        let shown = told.filter { $0.kind != .welcome }.flatMap(\.bookings).filter { $0.status == .confirmed }
+        // The report comes last, because no replica repeats the work for a trip's mail that is reported as sent.
+        let report: @Sendable () -> Void = { if let mail { self.reports.add(mail, reason: nil) } }
+        if let followUp = FollowUp.after(showing: shown, at: sentAt, current: await lookUp(shown)) {
+            return .finished([followUp.message.then(report)])
+        }
+        report()
+        return .finished([])
+    }
+
+    private func repeatCheck(of shown: [BookingOutcome], sentAt: Timestamp) async -> Disposition {
+        guard let rest = FollowUp.after(showing: shown, at: sentAt, current: await lookUp(shown)) else {
+            return .done()
+        }
+        return rest.unchecked == nil
+            ? .done([rest.message]) : .retryForDays("booking-intake has not checked a sent mail")
+    }
+
+    private func lookUp(_ bookings: [BookingOutcome]) async -> [Lookup] {
+        if bookings.isEmpty { return [] }
+        return await cancelWhenGracefulShutdown {
+            await self.intake.lookUp(bookings.map { BookingLookup($0.requestID) })
+        }
+    }
+
     /// - Parameter mail: the result, such as `sent`.
-    func logAndAcknowledge(_ notification: Notification, mail: String) -> Disposition {
-        logAndAcknowledge(notification.parts, mail: mail)
+    private func log(_ parts: [Notification], mail: String) {
+        for part in parts { logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 }) }
     }
-
-    func logAndAcknowledge(_ parts: [Notification], mail: String) -> Disposition {
-        for part in parts {
-            logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })
-        }
-        return .done()
-    }
-}
-
-extension Notification {
-    fileprivate func isOlder(than seconds: Int) -> Bool { occurredAt < Timestamp.now.advanced(bySeconds: -seconds) }
 }

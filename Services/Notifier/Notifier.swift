@@ -31,6 +31,7 @@ struct Notifier: AsyncParsableCommand {
                 "MAIL_HOURLY_LIMIT":
                     "mails per address, hour and replica. With 500, mails 501 to 1,000 are deferred; later "
                     + "confirmations, rejections and welcome mails are dropped, but never changes or cancellations (500)",
+                "MAIL_TEST_BOOKINGS": "1 also sends the mails of the verifier's and the benchmark's bookings (0)",
                 "MAIL_COMMENT_URL":
                     "feedback page that confirmations link to, such as https://example.com/comment?id={request_id} (unset)",
                 "NOTIFY_LOCALE": "language of the mails for bookings without a language: es or en (es)",

@@ -12,7 +12,7 @@ final class MailReporter: Sendable {
     /// that no replica sees a trip as partly mailed.
     private let waiting = Locked<[[MailReport]]>([])
     /// The mails that have been reported as deferred. Only a mail's first deferral is reported.
-    private let deferredIDs = RecentIDs(limit: 20_000)
+    private let deferredIDs = Locked(Recent<String, Bool>())
 
     private static let capacity = 20_000
 
@@ -23,8 +23,8 @@ final class MailReporter: Sendable {
     func add(_ notification: Notification, reason: String?) {
         guard notification.kind != .welcome else { return }
         if reason == Self.deferredReason {
-            if deferredIDs.contains(notification.id) { return }
-            deferredIDs.insert(notification.id)
+            if deferredIDs.withLock({ $0[notification.id] }) == true { return }
+            deferredIDs.withLock { $0[notification.id] = true }
         }
         let reports = notification.parts.map { part in
             MailReport(

@@ -12,12 +12,14 @@ struct MailSettings: Sendable {
     let style: MailStyle
     /// The maximum mails per address and hour, for each replica.
     let hourlyLimit: Int
+    let mailsTestBookings: Bool
 
     /// - Returns: nil if `SMTP_URL` is not set.
     /// - Throws: ``ConfigurationError`` for the first invalid setting, even if mailing is off.
     init?(_ settings: Settings) throws(ConfigurationError) {
         style = try MailStyle(settings)
         hourlyLimit = try settings.integer("MAIL_HOURLY_LIMIT", default: 500, in: 1...1_000_000)
+        mailsTestBookings = try settings.flag("MAIL_TEST_BOOKINGS", default: false)
         let connections = try settings.integer("MAIL_CONNECTIONS", default: 8, in: 1...64)
         let sender = try Self.sender(settings)
         let clientName = try Self.clientName(settings, sender)

@@ -4,19 +4,13 @@ import CarameloSMTP
 import Metrics
 import ServiceLifecycle
 
-/// Sends mails to the mail server within the hourly limit, and reports the result of each mail.
+/// Sends mails to the mail server within the hourly limit, and reports the mails that fail.
 final class Mailer: Sendable {
     enum Result {
         case sent, dropped
-        /// The mail has waited too long for a connection. This is not a failure.
-        case notSent
-        /// The mail waits in a retry queue because of throttling. This is not a failure.
-        case postponed(Disposition)
-        /// It is unknown whether the server has accepted the mail.
-        case inDoubt(Disposition)
-        /// The server has become unavailable, and may have accepted the mail before.
-        case serverLost(DependencyUnavailable)
-        case failed(Disposition)
+        case notSent(Disposition)
+        /// It is unknown whether the server has accepted the mail. The server may also have become unavailable.
+        case inDoubt(Swift.Result<Disposition, DependencyUnavailable>)
     }
 
     let settings: MailSettings
@@ -64,7 +58,7 @@ final class Mailer: Sendable {
         }
         let limitPolicy = notification.limitPolicy
         let hasFailed = delivery.attempts > 0
-        let mustWait = hasFailed || delivery.wasThrottled || limitPolicy == .neverDropped
+        let mustWait = hasFailed || delivery.wasThrottled || delivery.mayHaveBeenSent || limitPolicy == .neverDropped
         switch limitPolicy == .unlimited ? .send : limit.admit(email, mustWait: mustWait) {
         case .send: break
         case .wait:
@@ -84,7 +78,7 @@ final class Mailer: Sendable {
             isSent = result == .sent
             return classify(result, of: notification, delivery)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
-            return .serverLost(monitor.unavailable(failure))
+            return .inDoubt(.failure(monitor.unavailable(failure)))
         } catch {
             throw monitor.unavailable(error)
         }
@@ -103,25 +97,23 @@ final class Mailer: Sendable {
     /// because the details of a disposition are logged and stored.
     private func classify(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
         switch result {
-        case .sent:
-            reports.add(notification, reason: nil)
-            return .sent
-        case .notSent: return .notSent
-        case .withheld: return .postponed(retryQueues.postpone(delivery))
+        case .sent: return .sent
+        case .notSent: return .notSent(.requeue)
+        case .withheld: return .notSent(retryQueues.postpone(delivery))
         case .throttled(let reply, _):
             let wait = delivery.throttledTime ?? .zero
             if wait > Self.deferralReportDelay { reports.add(notification, reason: MailReporter.deferredReason) }
-            if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery)) }
-            return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
+            if wait < Self.maxWait { return .notSent(retryQueues.postpone(delivery)) }
+            return .notSent(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
         case .deferred(let reply):
             return deferred(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let reason):
             reports.add(notification, reason: MailReporter.deferredReason)
-            return .inDoubt(
-                .retry(
-                    "the mail was transmitted, but the mail server did not confirm it: \(reason.withMaskedAddresses)"))
-        case .interrupted: return .inDoubt(.requeue)
+            let error =
+                "the mail was transmitted, but the mail server did not confirm it: \(reason.withMaskedAddresses)"
+            return .inDoubt(.success(.retry(error)))
+        case .interrupted: return .inDoubt(.success(.requeue))
         case .refused(.recipient(let reply)): return refused(notification, "recipient_refused", reply)
         case .refused(.content(let reply)): return refused(notification, "mail_refused", reply)
         }
@@ -129,11 +121,11 @@ final class Mailer: Sendable {
 
     private func deferred(_ notification: Notification, _ reason: String) -> Result {
         reports.add(notification, reason: MailReporter.deferredReason)
-        return .failed(.retryForDays(reason))
+        return .notSent(.retryForDays(reason))
     }
 
     private func refused(_ notification: Notification, _ reason: String, _ reply: String) -> Result {
         reports.add(notification, reason: reason)
-        return .failed(.deadLetter(reason: reason, detail: reply.withMaskedAddresses))
+        return .notSent(.deadLetter(reason: reason, detail: reply.withMaskedAddresses))
     }
 }

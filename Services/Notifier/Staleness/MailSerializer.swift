@@ -45,6 +45,4 @@ final class MailSerializer: Sendable {
         }
     }
 
-    /// Whether no mail with this key is in progress or waiting.
-    func isIdle(_ requestID: String) -> Bool { queues.withLock { $0[requestID] == nil } }
 }

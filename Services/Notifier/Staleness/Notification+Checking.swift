@@ -42,8 +42,8 @@ extension Notification {
 
     /// Removes a change of departure from the notification if the new departure is in the past.
     /// - Returns: nil if nothing else remains to be announced.
-    func withoutPastDeparture() -> Notification? {
-        guard before.departsAt != nil, let departure = booking.departsAt, departure <= .now else { return self }
+    func withoutDeparture(before now: Timestamp) -> Notification? {
+        guard before.departsAt != nil, let departure = booking.departsAt, departure <= now else { return self }
         var rest = self
         rest.before.departsAt = nil
         return isConfirmation || rest.before != BookingChanged.Before() ? rest : nil

@@ -4,7 +4,7 @@ import CarameloContract
 struct TripView: Sendable {
     enum Result {
         case found(TripView)
-        /// The booking is alone at its address, has another address by now, or booking-intake does not know the event.
+        /// The booking is alone at its address, or booking-intake does not know the booking.
         case none
         /// A member has changed between the two queries.
         case changed
@@ -15,26 +15,26 @@ struct TripView: Sendable {
     /// The members that are not pending, ordered by booking number.
     private(set) var members: [(member: TripMember, booking: BookingOutcome)] = []
     private let hasPending: Bool
-    let queriedAt: Timestamp
+    /// The current state of the members and of the events' bookings, by request id.
+    private var bookings: [String: BookingOutcome]
 
     /// Queries the list of members, and then their bookings. A single reply with all bookings could exceed the message
     /// size limit.
     static func read(for event: Notification, from intake: any Intake) async -> Result {
-        let queriedAt = Timestamp.now
         let lookup = await intake.booking(event.booking.requestID, tripAt: event.tripTime)
         if case .unavailable(let time) = lookup { return .unavailable(for: time) }
-        guard case .found(let own) = lookup, let trip = own.trip, event.isDescribed(by: own) else { return .none }
+        guard case .found(let own) = lookup, let trip = own.trip else { return .none }
 
         let decided = trip.filter { $0.state != .pending }
-        var view = TripView(hasPending: decided.count < trip.count, queriedAt: queriedAt)
-        var bookings = [own.requestID: own]
-        let otherIDs = decided.map(\.requestID).filter { $0 != own.requestID }
+        var view = TripView(hasPending: decided.count < trip.count, bookings: [own.requestID: own])
+        let otherIDs = Set(decided.map(\.requestID) + event.events.map(\.booking.requestID)).subtracting([own.requestID]
+        )
         for lookup in await intake.lookUp(otherIDs.map { BookingLookup($0) }) {
             if case .unavailable(let time) = lookup { return .unavailable(for: time) }
-            if case .found(let booking) = lookup { bookings[booking.requestID] = booking }
+            if case .found(let booking) = lookup { view.bookings[booking.requestID] = booking }
         }
         for member in decided {
-            guard var booking = bookings[member.requestID], booking.version == member.version,
+            guard var booking = view.bookings[member.requestID], booking.version == member.version,
                 booking.email?.lowercased() == own.email?.lowercased()
             else { return .changed }
             // No mail shows these fields, so they are removed to keep them out of follow-up messages.
@@ -50,16 +50,23 @@ struct TripView: Sendable {
             upcoming: members.map(\.booking).filter { $0.isUpcoming && !requestIDs.contains($0.requestID) },
             hasPending: hasPending, conflicts: FlightConflict.listed(members.compactMap(\.member.outOfOrder)) ?? [])
     }
-}
 
-extension Notification {
-    /// Whether the trip in a reply to `query.booking` is the trip of this event's mail.
-    fileprivate func isDescribed(by reply: BookingOutcome) -> Bool {
-        if isRepetition { return true }
-        // The reply lists the bookings at the current address, but the other events need a mail to the former address.
-        if events.count > 1, reply.email?.lowercased() != email?.lowercased() { return false }
-        let notice = reply.trip?.first { $0.requestID == reply.requestID }?.notice
-        let isCancelledSince = booking.status == .confirmed && reply.status == .cancelled
-        return notice?.eventID == id || notice?.includedEventIDs?.contains(id) == true || isCancelledSince
+    /// Whether a mail that is made from this view announces all of the message's events that still hold. booking-intake
+    /// selects the transaction by the time of the first event, and an overlapping transaction can be selected instead.
+    func describes(_ message: Notification) -> Bool {
+        if message.isRepetition { return true }
+        let events = message.events
+        // The view lists the bookings at the current address, but the other events need a mail to the former address.
+        let address = bookings[message.booking.requestID]?.email
+        if events.count > 1, address?.lowercased() != message.email?.lowercased() { return false }
+        return events.allSatisfy { event in
+            let id = event.booking.requestID
+            let notice = members.first { $0.booking.requestID == id }?.member.notice
+            let isCancelledSince = event.booking.status == .confirmed && bookings[id]?.status == .cancelled
+            // A corrected address gets a confirmation of its own.
+            let isReaddressed = event.isConfirmation && bookings[id]?.email?.lowercased() != address?.lowercased()
+            return notice?.eventID == event.id || notice?.includedEventIDs?.contains(event.id) == true
+                || isCancelledSince || isReaddressed || event.skipReason != nil
+        }
     }
 }

@@ -93,6 +93,8 @@ import Tracing
     @inlinable package var message: AMQPMessage { delivery.message }
     /// Whether the message came through the default exchange, as retries and replays do.
     package var isFromDefaultExchange: Bool { delivery.exchange.isEmpty }
+    /// Whether the message has been in quarantine.
+    package var isQuarantined: Bool { starts > 0 }
     /// The delivery tag, which all events of a bundle share.
     var tag: UInt64 { delivery.tag }
     /// Identifies the delivery within its batch.

@@ -1,6 +1,7 @@
 import CarameloAMQP
 import CarameloChecking
 import CarameloClient
+import CarameloContract
 import CarameloHarness
 import Foundation
 
@@ -15,7 +16,8 @@ struct DeploymentRun: Sendable {
     let log: ProgressLog
 
     func run() async throws -> Results {
-        let session = try await Session(amqpURL: amqpURL, log: log)
+        // notifier sends no mail to addresses with this prefix.
+        let session = try await Session(amqpURL: amqpURL, prefix: Contract.testPrefix + "bench", log: log)
         log.line("Booking under the name \(session.requests.prefix)")
         let result: Result<Results, any Error>
         do { result = .success(try await measure(session)) } catch { result = .failure(error) }

@@ -23,10 +23,14 @@ final class Session: Sendable {
 
     /// - Parameter hasDurableQueue: whether the shop receives its outcomes through a quorum queue, which remains in the
     ///   vhost after the session.
-    init(amqpURL: String, hasDurableQueue: Bool = false, testbed: Testbed? = nil, log: ProgressLog) async throws {
+    /// - Parameter prefix: begins the name in the run's ids and addresses.
+    init(
+        amqpURL: String, prefix: String = "bench", hasDurableQueue: Bool = false, testbed: Testbed? = nil,
+        log: ProgressLog
+    ) async throws {
         let addresses = try AMQPAddress.list(amqpURL)
         let listener = try await Listener.start(at: addresses[0], to: .allPublishers)
-        requests = NumberedRequests(prefix: "bench\(String(UInt32.random(in: .min ... .max), radix: 36))")
+        requests = NumberedRequests(prefix: prefix + String(UInt32.random(in: .min ... .max), radix: 36))
         client = BookingClient(addresses: addresses, name: "caramelo-bench")
         catalog = Catalog(client, destinations: requests.destinations)
         address = addresses[0]

@@ -18,9 +18,6 @@ from .shop import Shop, request
 
 FAMILIES = 90
 PREVIOUS_BINARIES = os.environ.get("CARAMELO_TEST_PREVIOUS_BINARIES")
-# Part of the request ids, whose order decides which booking is a trip's first. A notifier of 1.0 omits the trip's mail
-# if that booking is cancelled early (docs/upgrading.md), so beside 1.0 the homeward bookings come last.
-HOMEWARD = "return" if PREVIOUS_BINARIES else "back"
 SERVICES = ["booking-intake", "pricing", "notifier"]
 
 
@@ -51,8 +48,7 @@ def schedule(shop, flight, departure):
 def book_and_change(shop, family):
     """Books two passengers on two flights. A third of the families then cancel a flight, and a third exchange it."""
     address = f"family-{family}@example.com"
-    requests = [request(f"{family}.{leg}.{person}", address, flight_id=flight)
-                for leg, flight in [("out", "out"), (HOMEWARD, "back")] for person in (1, 2)]
+    requests = [request(f"{family}.{leg}.{person}", address, flight_id=leg) for leg in ("out", "back") for person in (1, 2)]
     assert "bookings" in shop.ask("booking.group", {"group_id": f"g{family}", "requests": requests}, priority=5)
     homeward = [booking["request_id"] for booking in requests[2:]]
     if family % 3 == 1:
@@ -83,8 +79,7 @@ def test_last_mails_are_true(kills, servers, binaries):
             if kills and family % 4 == 0:
                 name, index = "booking-intake" if family % 20 == 0 else "notifier", chance.randrange(2)
                 if PREVIOUS_BINARIES and name == "notifier":
-                    # A notifier of 1.0 loses a follow-up mail if it crashes just after another notifier
-                    # (docs/upgrading.md), so only the first kill hits that release.
+                    # A notifier of 1.1 can lose a follow-up mail in a crash, so only the first kill hits that release.
                     index = 1 if family == 4 else 0
                 replicas.kill(name, index)
 

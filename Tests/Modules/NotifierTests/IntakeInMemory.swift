@@ -16,7 +16,6 @@ final class IntakeInMemory: Intake {
         var superseded: Set<String> = []
         var queryCount = 0
         var reports: [MailReports] = []
-        var followUps: [FollowUp] = []
 
         /// The changes of the transaction that the trip describes; nil if it describes the latest outcomes.
         var changes: [BookingChanged]?
@@ -85,8 +84,4 @@ final class IntakeInMemory: Intake {
         }
     }
 
-    func publish(_ followUp: FollowUp) -> Bool {
-        state.withLock { $0.followUps.append(followUp) }
-        return true
-    }
 }

@@ -80,7 +80,20 @@ struct NotificationTests {
         let server = try MailServer()
         defer { server.stop() }
         let lost = delivery(confirmed(email: "lost@example.com"))
-        #expect(try await notifications(server).handle([lost]).map(summary) == ["later"])
+        let copy = try #require(published(try await notifications(server).disposition(on: lost)).first).delivered
+        #expect(copy.mayHaveBeenSent)
+        #expect(try await notifications(server).handle([copy]).map(summary) == ["later"])
+    }
+
+    @Test("Test bookings are mailed only on request", arguments: [false, true])
+    func testBookings(isRequested: Bool) async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        let ordinary = ["p1.c7@example.com", "p1.caramelo-test-7@airline.example"]
+        let emails = ordinary + ["p1.caramelo-test-7@example.com", "P2.CARAMELO-TEST-7@example.com"]
+        _ = try await notifications(server, isRequested ? ["MAIL_TEST_BOOKINGS": "1"] : [:])
+            .handle(emails.enumerated().map { delivery(confirmed("request-\($0.offset)", email: $0.element)) })
+        #expect(try server.report().mails.map(\.to) == (isRequested ? emails : ordinary))
     }
 
     @Test("Mails beyond an address's hourly limit are deferred, and unsent mails do not count")
@@ -187,8 +200,8 @@ struct SettingsTests {
 
     @Test("Only the most recent ids are remembered")
     func recent() {
-        let recent = RecentIDs(limit: 3)
-        for id in ["1", "2", "2", "3", "4", "5"] { recent.insert(id) }
-        #expect(["1", "2", "3", "4", "5"].filter(recent.contains) == ["3", "4", "5"])
+        var recent = Recent<Int, Bool>(capacity: 2)
+        for id in [1, 2, 3, 4, 5] { recent[id] = true }
+        #expect((1...5).filter { recent[$0] != nil } == [3, 4, 5])
     }
 }

@@ -27,8 +27,7 @@ struct OutdatedMailTests {
     func fresh() async throws {
         // The time is in the future, so that the event is still fresh after a slow start.
         let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
-        _ = try await replica().disposition(on: delivery(outcome))
-        #expect(intake.snapshot.queryCount == 0)
+        _ = try await replica().handle(delivery(outcome), on: server) { #expect(intake.snapshot.queryCount == 0) }
         #expect(try calendar("SEQUENCE") == ["0"] && calendar("DTSTART") == ["20310315T020500Z"])
     }
 
@@ -116,12 +115,9 @@ struct OutdatedMailTests {
             on: isCancelled ? delivery(current) : delivery(booked.change(to: current, .flightRescheduled)))
         // The slow replica has queried the booking before the change.
         intake.store(booked)
-        _ = try await slow.disposition(on: delivery(booked))
-        intake.store(current)
-        for _ in 1...2 { await slow.followUps.check() }
-        await fast.followUps.check()
-        try #require(intake.snapshot.followUps.count == 1)
-        _ = try await fast.disposition(on: delivery(JSON.encode(intake.snapshot.followUps[0]), FollowUp.routingKey))
+        let followUps = try await slow.handle(delivery(booked), on: server) { intake.store(current) }
+        try #require(followUps.count == 1)
+        _ = try await fast.disposition(on: followUps[0].delivered)
         let state = isCancelled ? "vuelo cancelado" : "nueva hora de vuelo"
         #expect(try states() == [state, "confirmada", state])
         #expect(try Set(mails().map(\.messageID)).count == 3)
@@ -134,19 +130,31 @@ struct OutdatedMailTests {
         #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }
 
-    @Test("waits a limited time for booking-intake, is then sent unchecked, and is checked later")
+    @Test("waits a limited time for booking-intake, is then sent unchecked, and is checked by any replica")
     func outage() async throws {
         let replica = try replica()
         intake.store(booked.seatLost)
         intake.setOutage(for: .seconds(60))
         #expect(summary(try await replica.disposition(on: delivery(booked))) == "for days")
         intake.setOutage(for: .seconds(1_000))
-        #expect(summary(try await replica.disposition(on: delivery(booked))) == "done")
-        await replica.followUps.check()
+        let check = try #require(published(try await replica.disposition(on: delivery(booked))).first).delivered
+        #expect(summary(try await self.replica().disposition(on: check)) == "for days")
         intake.setOutage(for: nil)
-        await replica.followUps.check()
-        #expect(try states() == ["confirmada"])
-        #expect(intake.snapshot.followUps.map(\.booking.status) == [.cancelled])
+        let followUp = try #require(published(try await self.replica().disposition(on: check)).first)
+        _ = try await self.replica().disposition(on: followUp.delivered)
+        #expect(try states() == ["confirmada", "vuelo cancelado"])
+    }
+
+    @Test("is sent again if an outdated mail may have been sent before a crash, also after a retry")
+    func retriedInDoubt() async throws {
+        let replica = try replica()
+        intake.store(booked.seatLost)
+        _ = try await replica.disposition(on: delivery(booked.seatLost))
+        intake.setOutage(for: .seconds(1))
+        let retry = try await self.replica().disposition(on: delivery(JSON.encode(booked), isRedelivered: true))
+        intake.setOutage(for: nil)
+        _ = try await replica.disposition(on: try #require(published(retry).first).delivered)
+        #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }
 
     @Test("updates one calendar entry, also when it is sent again")

@@ -133,10 +133,39 @@ func published(_ disposition: Disposition) -> [OutgoingMessage] {
     if case .done(let messages, _) = disposition { messages } else { [] }
 }
 
+extension OutgoingMessage {
+    /// The message as the broker delivers it from its queue.
+    var delivered: Delivery {
+        Delivery(
+            AMQPDelivery(
+                channel: 1, tag: 1, isRedelivered: false, exchange: "", routingKey: routingKey, message: message),
+            from: routingKey, epoch: 1)
+    }
+}
+
+func followUps(in messages: [OutgoingMessage]) throws -> [FollowUp] {
+    try messages.map { try JSON.decode(FollowUp.self, from: $0.message.body) }
+}
+
 extension Notifications {
+    /// Handles a message, and runs `change` while the server is receiving the mail.
+    /// - Returns: the published messages.
+    func handle(_ delivery: Delivery, on server: MailServer, meanwhile change: () throws -> Void) async throws
+        -> [OutgoingMessage]
+    {
+        try server.allow(0)
+        async let disposition = disposition(on: delivery)
+        try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
+        try change()
+        try server.allow(1_000)
+        return published(try await disposition)
+    }
+
     /// Reads and handles one message.
     func handle(_ delivery: Delivery) async throws -> Disposition {
-        try await handle(ReceivedEvent(CarameloNotifier.Notification(delivery), delivery))
+        let disposition = try await handle(ReceivedEvent(CarameloNotifier.Notification(delivery), delivery))
+        for message in published(disposition) { await message.afterConfirm?() }
+        return disposition
     }
 
     /// Handles a message, and handles it again if it is requeued, as the broker would. On a busy machine a mail may

@@ -124,8 +124,8 @@ struct TripMailTests {
     func inDoubt(isReportedAsSent: Bool) async throws {
         if isReportedAsSent { try await deliver(tripMail(family)) }
         intake.cancelLater(family[1])
-        try await deliver(tripMail(family, isRedelivered: true))
-        #expect(intake.snapshot.followUps.map(\.booking.requestID) == ["trip.1"])
+        let messages = try await deliver(tripMail(family, isRedelivered: true))
+        #expect(try followUps(in: messages).map(\.booking.requestID) == ["trip.1"])
     }
 
     @Test("announces an earlier departure once, and says what remains booked")
@@ -163,23 +163,24 @@ struct TripMailTests {
     @Test("is followed up once if its members changed while it was sent")
     func followUp() async throws {
         let replica = try notifications(server, intake: intake)
-        try server.allow(0)
-        async let disposition = replica.disposition(on: delivery(family[0]))
-        try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
-        for member in family.dropFirst() { intake.store(member.seatLost) }
-        try server.allow(1)
-        _ = try await disposition
-        await replica.followUps.check()
-        #expect(intake.snapshot.followUps.map(\.booking.requestID) == ["trip.1"])
+        let messages = try await replica.handle(delivery(family[0]), on: server) {
+            for member in family.dropFirst() { intake.store(member.seatLost) }
+        }
+        #expect(try followUps(in: messages).map(\.booking.requestID) == ["trip.1"])
     }
 
-    @Test("is not followed up for a change after it was sent")
-    func laterChange() async throws {
-        let replica = try notifications(server, intake: intake)
-        _ = try await replica.disposition(on: delivery(family[0]))
-        intake.store(family[2].seatLost)
-        await replica.followUps.check()
-        #expect(intake.snapshot.followUps.isEmpty)
+    @Test("warns the others if the first member's cancellation has overlapped the change")
+    func overlap() async throws {
+        var mail = TripMail()
+        mail.changes = family.dropFirst().map { $0.change(to: $0.on("OUT", hours: -2), .flightRescheduled) }
+        intake.cancelLater(family[1])
+        intake.store(family[2].on("OUT", hours: -2))
+        // The reply about the first member describes the cancellation's transaction.
+        intake.setChanges([])
+        let events = try await deliver(delivery(mail.appended(to: JSON.encode(mail.changes[0])), "booking.changed"))
+        intake.setChanges(mail.changes)
+        for event in events { try await deliver(event.delivered) }
+        #expect(try mails().map { $0.subject.hasPrefix("¡SALE ANTES!") } == [true])
     }
 
     @Test("warns if one of its flights was replaced by an earlier flight")

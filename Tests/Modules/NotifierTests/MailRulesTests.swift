@@ -1,0 +1,75 @@
+import CarameloContract
+import Testing
+
+@testable import CarameloNotifier
+
+private let booked = confirmed().on("AV1")
+private let delayed = booked.on("AV1", hours: 2)
+private let departed = booked.on("AV1", hours: -100_000)
+
+@Suite("The decision about a mail")
+struct MailRulesTests {
+    struct Row: Sendable, CustomTestStringConvertible {
+        let testDescription: String
+        let expected: String
+        var event = Notification.outcome(booked)
+        /// The event's age in seconds.
+        var age = 3_600
+        var isInDoubt = false
+        /// A mail that the replica has sent before.
+        var sent: BookingOutcome?
+        var lookup = Lookup.found(booked)
+    }
+
+    static let table = [
+        Row(testDescription: "a new booking needs no query", expected: "send", age: 0, lookup: .lost),
+        Row(testDescription: "unchanged", expected: "send"),
+        Row(testDescription: "rescheduled since", expected: "update", lookup: .found(delayed)),
+        Row(testDescription: "cancelled since", expected: "update", lookup: .found(booked.seatLost)),
+        Row(testDescription: "a duplicate", expected: "skip", sent: booked),
+        Row(testDescription: "overtaken", expected: "skip", sent: booked.seatLost, lookup: .found(booked.seatLost)),
+        Row(
+            testDescription: "overtaken, and possibly sent", expected: "update", age: 0, isInDoubt: true,
+            sent: booked.seatLost, lookup: .found(booked.seatLost)),
+        Row(testDescription: "erased", expected: "skip", lookup: .found(confirmed(email: nil))),
+        Row(testDescription: "lost in a restore", expected: "skip", lookup: .lost),
+        Row(
+            testDescription: "a departure in the past", expected: "skip",
+            event: .change(booked.change(to: departed, .flightRescheduled)), lookup: .found(departed)),
+        Row(testDescription: "recent, in an outage", expected: "send", age: 30, lookup: .unavailable(for: .zero)),
+        Row(testDescription: "old, in an outage", expected: "wait", lookup: .unavailable(for: .zero)),
+        Row(testDescription: "old, in a long outage", expected: "send", lookup: .unavailable(for: .seconds(900))),
+        Row(testDescription: "without permission to query", expected: "send", lookup: .refused),
+    ]
+
+    @Test("depends on the event, the booking and the earlier mails", arguments: table)
+    func decision(_ row: Row) {
+        var memory = MailMemory()
+        if let sent = row.sent { memory.recordSent(.outcome(sent), for: sent.eventID, sequences: [0]) }
+        let rules = MailRules(now: dawn.advanced(bySeconds: row.age), isInDoubt: row.isInDoubt)
+        var decision = rules.decide(row.event, &memory)
+        if case .readBooking(let event) = decision { decision = rules.decide(event, booking: row.lookup, &memory) }
+        #expect(name(of: decision) == row.expected)
+    }
+
+    @Test(
+        "waits for a trip only briefly, and never if the mail is urgent",
+        arguments: [(1, false, "wait"), (30, false, "split"), (1, true, "split")])
+    func trip(outage: Int, isUrgent: Bool, expected: String) {
+        var (memory, event) = (MailMemory(), Notification.outcome(booked))
+        event.tripMail = TripMail()
+        event.tripMail?.outcomes = [booked, confirmed("request-2")]
+        let rules = MailRules(now: dawn, isUrgent: isUrgent)
+        #expect(name(of: rules.decide(event, trip: .unavailable(for: .seconds(outage)), &memory)) == expected)
+    }
+
+    private func name(of decision: MailDecision) -> String {
+        switch decision {
+        case .send(let mail): mail.isUpdated ? "update" : "send"
+        case .skip, .covered: "skip"
+        case .wait: "wait"
+        case .split: "split"
+        case .readBooking, .readTrip: "read"
+        }
+    }
+}
