@@ -28,7 +28,7 @@ Commands and queries go to the exchange `bookings`, with the routing key below. 
 describes the rules that apply to all messages.
 
 The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher.
-In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's data.
+A key that ends in `.NAME` acts for the publisher NAME, and reaches no other publisher's bookings.
 
 Messages between the services can change in any release, and are described only in
 [the AsyncAPI documents](../../Shared/AsyncAPI)."""
@@ -201,8 +201,8 @@ def page(route: Node, printed: Printed) -> list[str]:
         parts.append(f"To [receive this event](../../integrating/listening.md), bind a queue to {exchanges}.")
     if details := route.get("details"):
         parts.append(details)
-    if named := route.get("named"):
-        parts.append(f"`{key}.NAME` applies only to the data of the publisher NAME. {named['details']}")
+    if restriction := route.get("named", {}).get("details"):
+        parts.append(f"`{key}.NAME` applies only to the data of the publisher NAME. {restriction}")
     parts += ["## Fields", fields(schema, f"[`{key}`]({key}.md#fields)", printed), *reply_part(key, printed)]
     return [*parts, f"[JSON Schema](../../../Shared/AsyncAPI/schemas/{key}.json) · [All messages](../messages.md)"]
 

@@ -8,13 +8,13 @@ document:
     title: Caramelo
     version: 1.1.0
     description: |
-      Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in the property
-      `user_id` and in place of `{publisher}`. A shop needs only the operations with the tag `shop`:
+      Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in place of
+      `{publisher}`. A shop needs only the operations with the tag `shop`:
 
-      1. Search with `query.flights`.
+      1. Search with `query.flights.{publisher}`.
       2. Hold the seats and the fare with `seats.hold.{publisher}`, and take the payment. If the payment fails, send
          `seats.release.{publisher}`.
-      3. Book one or more seats with `booking.group`. The reply contains the outcomes.
+      3. Book one or more seats with `booking.group.{publisher}`. The reply contains the outcomes.
       4. Show a trip with `query.trip.{publisher}`. Change it with `trip.change.{publisher}`, `trip.exchange.{publisher}`
          or `trip.cancel.{publisher}`.
       5. Consume later changes and cancellations from your queue `{publisher}.outcomes`, and reconcile with
@@ -98,10 +98,10 @@ document:
 
 # The operations that docs/integrating/shop.md recommends. They come first in the document, with the tag `shop`.
 shop_operations:
-  - receiveQueryFlights
+  - receiveQueryOwnFlights
   - receiveSeatsOwnHold
   - receiveSeatsOwnRelease
-  - receiveBookingGroup
+  - receiveBookingOwnGroup
   - receiveQueryOwnTrip
   - receiveTripOwnChange
   - receiveTripOwnExchange

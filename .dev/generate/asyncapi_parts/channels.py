@@ -58,8 +58,7 @@ def generate() -> Node:
         if route["exchange"] == MAIN_EXCHANGE:
             channels[channel_id(route)] = _key_channel(route, key, route["summary"])
         if "named" in route:
-            description = (f"Like `{key}`, with a publisher's name at the end. The message applies only to that "
-                           "publisher's data, regardless of its body.")
+            description = f"Like `{key}`, but acts for the named publisher, and reaches no other publisher's bookings."
             channels[named_channel_id(route)] = _key_channel(route, f"{key}.{{publisher}}", description) | _publisher_parameter()
     channels |= _exchange_channels()
     channels["ownOutcomes"] = _own_outcomes()

@@ -47,8 +47,8 @@ def generate() -> Node:
             operations[identifier("receive", key)] = _receive(channel_id(route), route, summary, details)
         if named := route.get("named"):
             channel = named_channel_id(route)
-            summary = f"{summary} Limited to one publisher's data."
-            operations[identifier("receive", channel)] = _receive(channel, route, summary, named["details"])
+            summary = f"{summary} Acts for one publisher."
+            operations[identifier("receive", channel)] = _receive(channel, route, summary, named.get("details", details))
     operations["sendBookingOutcome"] = _send(
         "bookingOutcomes", OUTCOMES, "A publisher's booking was confirmed, rejected, cancelled or changed.")
     operations["sendOwnOutcome"] = _send("ownOutcomes", OUTCOMES, "Delivers a publisher's outcomes and later changes to its queue.")

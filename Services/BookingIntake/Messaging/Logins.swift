@@ -19,7 +19,7 @@ final class Logins: KnownLogins {
     }
 
     func note(_ batch: [Delivery]) async throws {
-        let new = names.withLock { known in Set(batch.compactMap(\.login)).subtracting(known) }
+        let new = names.withLock { known in Set(batch.flatMap(\.reservedNames)).subtracting(known) }
         if new.isEmpty { return }
         try await store.run(
             "INSERT INTO logins (name) SELECT * FROM unnest(\(Array(new))::text[]) ORDER BY 1 ON CONFLICT DO NOTHING")

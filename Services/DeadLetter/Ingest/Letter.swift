@@ -76,9 +76,10 @@ struct Letter: Sendable {
         return letter
     }
 
-    /// The sender's `user_id`, which a dead letter keeps in a header.
+    /// The sender's `user_id`, or else the name in its routing key. A dead letter keeps both in headers.
     static func login(of message: AMQPMessage) -> String? {
-        guard let login = message.headers[FailureHeader.userID]?.text, !login.isEmpty else { return nil }
+        let nameInKey = message.headers[FailureHeader.routingKey]?.text.flatMap(RouteTable.find)?.publisher
+        guard let login = message.headers[FailureHeader.userID]?.text ?? nameInKey, !login.isEmpty else { return nil }
         return String(login.prefix(255))
     }
 

@@ -158,8 +158,7 @@ public struct BookingChanged: Event {
         case change, changed, reason, before
     }
 
-    /// Decodes the event from a single object that also has the booking's fields. Only the decoder of ``JSON`` is
-    /// supported.
+    /// Decodes the event from a single object that also has the booking's fields.
     public init(from decoder: any Decoder) throws {
         booking = try BookingOutcome(from: decoder)
         let container = try decoder.container(keyedBy: CodingKeys.self)

@@ -3,6 +3,8 @@
 public struct TripCancel: TableMessage {
     /// The request ids of 1 to 50 different bookings of one trip.
     public var requestIDs: [String] = []
+    /// If false, an unknown booking is `not_found` at once. By default, the command waits for the booking's request.
+    public var waitForRequest: Bool?
 
     /// Creates an empty command. Set ``requestIDs`` before you send it.
     public init() {}
@@ -11,5 +13,8 @@ public struct TripCancel: TableMessage {
     public init(requestIDs: [String]) { self.requestIDs = requestIDs }
 
     /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
+    public static let fields = [
+        MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs),
+        MessageField("wait_for_request", \Self.waitForRequest, Rules.flag),
+    ]
 }

@@ -3,6 +3,8 @@
 public struct TripChange: TableMessage {
     /// The request ids of 1 to 50 different bookings of one trip.
     public var requestIDs: [String] = []
+    /// If false, an unknown booking is `not_found` at once. By default, the command waits for the booking's request.
+    public var waitForRequest: Bool?
     /// The values to set in each booking. The `requestID` of this change is empty.
     package var change = BookingChange()
 
@@ -19,6 +21,7 @@ public struct TripChange: TableMessage {
     public static let fields =
         [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
         + BookingChange.fields.filter { $0.name != "request_id" }.map { MessageField($0, in: \Self.change) }
+        + [MessageField("wait_for_request", \Self.waitForRequest, Rules.flag)]
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if the change sets no field.

@@ -40,6 +40,9 @@ public struct TripExchange: Encodable, Sendable, Equatable {
     /// hold.
     public var keepsFare = false
 
+    /// If false, an unknown booking is `not_found` at once. By default, the command waits for the booking's request.
+    public var waitForRequest: Bool?
+
     /// Creates an exchange at current prices. The request ids of the new requests are its idempotency key.
     public init(requests: [Replacement]) { self.requests = requests }
 
@@ -49,13 +52,14 @@ public struct TripExchange: Encodable, Sendable, Equatable {
         self.keepsFare = keepsFare
     }
 
-    static let fieldNames = ["requests", "keep_fare"]
+    static let fieldNames = ["requests", "keep_fare", "wait_for_request"]
 
-    /// Encodes the field `requests`, and `keep_fare` if ``keepsFare`` is true.
+    /// Encodes the field `requests`, and the options that are set.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: FieldName.self)
         try container.encode(requests, forKey: FieldName(stringValue: "requests"))
         if keepsFare { try container.encode(true, forKey: FieldName(stringValue: "keep_fare")) }
+        try container.encodeIfPresent(waitForRequest, forKey: FieldName(stringValue: "wait_for_request"))
     }
 
     /// Parses a message body. A request with invalid fields stays in the exchange, so that booking-intake can reject
@@ -76,8 +80,9 @@ public struct TripExchange: Encodable, Sendable, Equatable {
             }
             fields.report(member.problems, in: "requests[\(index)]")
         }
-        let keepsFare = fields.optional("keep_fare", Rules.flag) ?? false
-        return try fields.result(TripExchange(requests: requests, keepsFare: keepsFare))
+        var exchange = TripExchange(requests: requests, keepsFare: fields.optional("keep_fare", Rules.flag) ?? false)
+        exchange.waitForRequest = fields.optional("wait_for_request", Rules.flag)
+        return try fields.result(exchange)
     }
 }
 

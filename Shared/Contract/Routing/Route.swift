@@ -18,12 +18,16 @@ package struct Route: Sendable {
         case `operator`
     }
 
-    /// The routing key's variant `KEY.PUBLISHER`, which restricts the message to that publisher's bookings.
+    /// The routing key's variant `KEY.PUBLISHER`. A route declares this variant if the name restricts the message to
+    /// that publisher's data. Every other key that a publisher may send gets the variant as an alias.
     package struct Named: Sendable {
         package let queue: String
         package let senders: [Sender]
-        /// How this form behaves differently from the plain key, in Markdown.
-        package let details: String
+        /// How the name restricts the message, in Markdown; nil for an alias.
+        package let details: String?
+
+        /// Whether the name only identifies the sender, as `user_id` does.
+        package var isAlias: Bool { details == nil }
     }
 
     /// What the AsyncAPI document and the manual say about a message. The message's JSON Schema describes the fields.
@@ -85,8 +89,9 @@ package final class TypedRoute<Message: Sendable>: Sendable {
             do { return try read(body) } catch { throw CommandError(error) }
         }
         self.read = read
+        let alias = senders.contains(.publisher) ? Route.Named(queue: queues[0], senders: senders, details: nil) : nil
         route = Route(
-            key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named,
+            key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named ?? alias,
             documentation: documentation
         ) { body in
             do throws(CommandError) {

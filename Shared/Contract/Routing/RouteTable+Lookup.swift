@@ -5,10 +5,12 @@ extension RouteTable {
     /// returns the publisher.
     package static func find(_ key: String) -> (route: Route, publisher: String?)? {
         if let route = byKey[key] { return (route, nil) }
-        for route in all where route.named != nil {
-            if let publisher = RoutingKey.publisher(in: key, query: route.key) { return (route, publisher) }
+        // A key with a named variant has two words.
+        let words = key.utf8.split(separator: UInt8(ascii: "."), maxSplits: 2, omittingEmptySubsequences: false)
+        guard words.count == 3, let route = byKey[String(key[..<words[1].endIndex])], route.named != nil else {
+            return nil
         }
-        return nil
+        return (route, String(decoding: words[2], as: UTF8.self))
     }
 
     /// The bindings that deliver each route's messages to its queues.

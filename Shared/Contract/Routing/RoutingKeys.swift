@@ -131,7 +131,7 @@ public enum RoutingKey {
 }
 
 extension RoutingKey {
-    /// Returns `KEY.PUBLISHER`, the form of a command's or query's key that restricts it to one publisher's bookings.
+    /// Returns `KEY.PUBLISHER`, the form of a command's or query's key that acts in a publisher's name.
     public static func own(_ query: String, of publisher: String) -> String { "\(query).\(publisher)" }
 
     /// Returns the publisher in a key that ``own(_:of:)`` has built from `query`; nil for any other key.
@@ -140,9 +140,10 @@ extension RoutingKey {
         return String(key.utf8.dropFirst(query.utf8.count + 1))
     }
 
-    /// Whether `key` is a plain routing key that also has the form `KEY.PUBLISHER`.
+    /// Whether `key` is a plain routing key whose form `KEY.PUBLISHER` restricts the message. Aliases do not count,
+    /// because the client must also work with the services of 1.1, which have none.
     package static func hasPublisherForm(_ key: String) -> Bool {
-        RouteTable.find(key).map { $0.route.named != nil && $0.publisher == nil } ?? false
+        RouteTable.find(key).map { $0.route.named?.isAlias == false && $0.publisher == nil } ?? false
     }
 
     /// Splits the key of a command or of `query.booking` into the plain key and the publisher's name, which is nil for

@@ -9,5 +9,7 @@ extension Delivery {
     ]
 
     /// Whether a person waits for the message's booking. Quorum queues treat the priorities up to 4 as normal.
-    var isInteractive: Bool { message.priority ?? 0 > 4 && Self.prioritizedKeys.contains(routingKey) }
+    var isInteractive: Bool {
+        message.priority ?? 0 > 4 && Self.prioritizedKeys.contains(RoutingKey.split(routingKey).key)
+    }
 }

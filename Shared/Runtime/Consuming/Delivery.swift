@@ -103,30 +103,6 @@ import Tracing
     /// minutes.
     package var wait: Duration { .now - arrival }
     package var body: [UInt8] { delivery.message.body }
-    /// The publisher's name: the login if it is known, and otherwise the `app_id`.
-    package var publisher: String { login ?? Self.publisher(message.appID) }
-
-    /// The publisher that the message counts for in fair queuing. A publisher name in the routing key takes precedence,
-    /// because the broker has checked it.
-    package var fairQueuingKey: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
-
-    /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
-    package var login: String? {
-        let kept = isFromDefaultExchange ? message.headers[FailureHeader.userID]?.text : nil
-        let login = message.userID?.isEmpty == false ? message.userID : kept
-        return login?.isEmpty == false ? Self.publisher(login) : nil
-    }
-
-    /// Converts a name to a form that is safe in a routing key: 1 to 64 of the characters that are allowed in a
-    /// `request_id`, without dots.
-    package static func publisher(_ name: String?) -> String {
-        guard let name, !name.isEmpty else { return "unknown" }
-        return String(
-            decoding: name.unicodeScalars.prefix(64).map { scalar in
-                scalar.isASCII && scalar != "." && Contract.isOfID(UInt8(scalar.value))
-                    ? UInt8(scalar.value) : UInt8(ascii: "-")
-            }, as: UTF8.self)
-    }
     /// The W3C trace context for the messages that this message causes. It is the span of this message's handling if
     /// there is such a span, and otherwise the `traceparent` header, unless that header is too long or not text.
     package var traceparent: AMQPValue? {

@@ -33,7 +33,7 @@ struct WaitingDeliveries {
     }
 
     private mutating func insertFairly(_ delivery: Delivery) {
-        let publisher = delivery.fairQueuingKey
+        let publisher = delivery.publisher
         let current = entries.first?.round ?? 0
         let round = lastRounds[publisher].map { $0 + 1 } ?? current
         lastRounds[publisher] = round

@@ -6,8 +6,7 @@ import CarameloContract
 package struct Received<Message: Sendable>: Sendable {
     package let message: Message
     package let delivery: Delivery
-    /// The sender's login, or otherwise its `app_id`. A sender without a login is `unknown` if its `app_id` equals a
-    /// known login.
+    /// ``Delivery/publisher``, or `unknown` if that name is only an `app_id` and equals a known login.
     package let sender: String
     /// The publisher name in the routing key. If there is such a name, the message applies only to that publisher's
     /// data.

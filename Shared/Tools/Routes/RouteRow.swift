@@ -5,7 +5,7 @@ struct RouteRow: Encodable {
     struct Named: Encodable {
         let queue: String
         let senders: [String]
-        let details: String
+        let details: String?
     }
 
     let key: String

@@ -6,6 +6,7 @@ import pika
 import pytest
 
 from harness import HANG
+from routes import ROUTES
 
 from .broker import SETUP, VHOST
 
@@ -54,6 +55,15 @@ def test_life_cycle(broker):
     with disconnects(broker, second):
         broker.bookings("publisher", "remove", "shop-7", "--discard-outcomes")
     assert broker.snapshot() == before
+
+
+def test_every_key_takes_only_the_own_name_until_the_pause(broker):
+    password = broker.bookings("publisher", "add", "shop-7")[0]["password"]
+    keys = {route.key for route in ROUTES if "publisher" in route.senders}
+    for ending, expected in ("shop-7", keys), ("shop-8", set()), ("shop-77", set()), ("shop-8.shop-7", set()):
+        assert {key for key in keys if may_publish(broker, password, f"{key}.{ending}")} == expected
+    broker.bookings("publisher", "pause", "shop-7")
+    assert not any(may_publish(broker, password, f"{key}.shop-7") for key in keys)
 
 
 def test_setup_updates_permissions_and_keeps_states(broker, earlier_publishers):

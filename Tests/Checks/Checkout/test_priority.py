@@ -21,7 +21,7 @@ def rabbitmq_major_version(servers):
     return int(servers.api("GET", "overview")["rabbitmq_version"].partition(".")[0])
 
 
-@pytest.mark.parametrize("key", ["booking.request", "booking.group"])
+@pytest.mark.parametrize("key", ["booking.request", "booking.group.shop-7"])
 def test_passes_a_backlog(key, servers, binaries):
     with Installation.isolated(servers, binaries) as installation:
         installation.start_all(["pricing"])
@@ -55,7 +55,7 @@ def test_passes_pending_bookings(servers, binaries):
         for number in range(BULK):
             shop.send("booking.request", request(f"bulk-{number}"), wants_reply=False)
         eventually(lambda: count(installation, "true") == BULK, "the bulk load is stored")
-        shop.send("booking.group", command("booking.group", "interactive"), priority=5)
+        shop.send("booking.group.shop-7", command("booking.group", "interactive"), priority=5)
         eventually(lambda: count(installation, "true") == BULK + 1, "the group is stored")
         installation.start_all(["pricing"])
 

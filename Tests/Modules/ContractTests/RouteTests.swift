@@ -46,6 +46,9 @@ struct RouteTests {
                 "query.bookings", "shop-7",
             ])
         #expect(RouteTable.find("query.booking")?.publisher == nil)
+        for route in RouteTable.all where route.named != nil || route.senders.contains(.publisher) {
+            #expect(RouteTable.find(route.key + ".shop-7")?.route.key == route.key)
+        }
         #expect(RouteTable.find("flight.cancel.shop-7") == nil)
         #expect(RouteTable.find("query.history.shop-7")?.publisher == "shop-7")
         #expect(RouteTable.find("query.find.shop-7") == nil)

@@ -15,6 +15,8 @@ protocol OrderedCommand: Sendable {
     /// The booking fields that the command sets. ``EditLog`` uses them to keep a late duplicate from setting them
     /// again.
     var edits: [Edit] { get }
+    /// Whether the command waits for the request of an unknown booking, which may be in another queue.
+    var waitsForRequest: Bool { get }
 
     /// Decides the command and stores its effects. All predecessors have taken effect, and `work` has locked the rows
     /// of the command's access set.
@@ -33,6 +35,7 @@ extension OrderedCommand {
     static var key: String { route.route.key }
 
     var edits: [Edit] { [] }
+    var waitsForRequest: Bool { true }
     var message: Message { received.message }
     /// The publisher's name in the routing key, if any.
     var publisher: String? { received.publisher }

@@ -6,6 +6,8 @@ struct TripCancelCommand: BookingCommand {
     static let route = RouteTable.routes.tripCancel
     let received: Received<TripCancel>
 
+    var waitsForRequest: Bool { message.waitForRequest ?? true }
+
     var accessSet: AccessSet { AccessSet(writes: message.requestIDs.map(Subject.booking), seats: .freed) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {

@@ -6,6 +6,8 @@ struct TripChangeCommand: BookingCommand {
     static let route = RouteTable.routes.tripChange
     let received: Received<TripChange>
 
+    var waitsForRequest: Bool { message.waitForRequest ?? true }
+
     var accessSet: AccessSet { message.change.accessSet(on: message.requestIDs) }
 
     var edits: [Edit] { Edit.all(of: message, in: delivery) }

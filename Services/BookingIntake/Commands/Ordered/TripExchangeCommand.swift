@@ -13,6 +13,8 @@ struct TripExchangeCommand: OrderedCommand {
 
     private var requests: [ReceivedRequest] { message.requests.map(\.request) }
 
+    var waitsForRequest: Bool { message.waitForRequest ?? true }
+
     var accessSet: AccessSet {
         AccessSet(
             writes: message.requests.map { .booking($0.replaces) }, creates: requests.map { .booking($0.requestID) },
@@ -30,7 +32,7 @@ struct TripExchangeCommand: OrderedCommand {
         let new = pairs.map { NewBooking(request: work.sale.validated($0.request), publisher: publisher) }
         guard let inserted = try connection.insertAllOrNone(new) else { return .reply(Self.reused) }
 
-        let holder = received.publisher ?? received.sender
+        let holder = received.sender
         let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
         let seats = work.state.seats
         var sale = try connection.beginSale(to: party, of: { seats }, logger: work.logger)
@@ -47,7 +49,8 @@ struct TripExchangeCommand: OrderedCommand {
             result.cancelled = try connection.markCancelled(work.rows(of: replaced).map { ($0, received.author) })
         }
         result.outcomesToPublish = isBooked ? result.cancelled : result.requested
-        result.exchange = try exchangeReply(with: result.requested, in: work, on: connection)
+        let ignored = received.ignored + sale.ignoredFields(of: party)
+        result.exchange = try exchangeReply(with: result.requested, ignoring: ignored, in: work, on: connection)
         return .done(result)
     }
 
@@ -67,19 +70,20 @@ struct TripExchangeCommand: OrderedCommand {
         }
         guard isDuplicate else { return .reply(Self.reused) }
         var result = CommandResult()
-        result.exchange = try exchangeReply(with: stored, in: work, on: connection)
+        result.exchange = try exchangeReply(with: stored, ignoring: received.ignored, in: work, on: connection)
         return .done(result)
     }
 
     /// The state of the exchange. While it is pending, the sender's address is stored for the final reply.
     private func exchangeReply(
-        with bookings: [StoredBooking], in work: UnitOfWork, on connection: isolated PostgresConnection
+        with bookings: [StoredBooking], ignoring ignored: [String], in work: UnitOfWork,
+        on connection: isolated PostgresConnection
     ) throws(PostgresError) -> ExchangeAnswer {
         if bookings.hasPending {
-            connection.storeReplyAddresses(ofGroups: [(message.id, delivery, received.ignored)])
+            connection.storeReplyAddresses(ofGroups: [(message.id, delivery, ignored)])
         }
         let groupID = work.state.bookings(of: accessSet.writes).first?.groupID
-        return try connection.reply(toExchangeOf: bookings, inGroup: groupID, ignoring: received.ignored)
+        return try connection.reply(toExchangeOf: bookings, inGroup: groupID, ignoring: ignored)
     }
 }
 

@@ -2,10 +2,17 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
+/// The contents of the reply to a `booking.group`.
+struct StoredGroup: Sendable {
+    /// The bookings in their current state, in the order of the requests.
+    let bookings: [StoredBooking]
+    /// The fields of the command that had no effect.
+    let ignored: [String]
+}
+
 /// The result of storing a `booking.group`.
 enum GroupBooking: Sendable {
-    /// The group's bookings in their current state, in the order of the requests.
-    case stored([StoredBooking], isNew: Bool)
+    case stored(StoredGroup, isNew: Bool)
     /// Another group has this id.
     case otherContents
     /// A request id is already stored, or occurs twice in the group. Nothing was stored.
@@ -33,11 +40,11 @@ extension BookingStore {
             let first = try await book(Array(commands[..<(commands.count / 2)]))
             return try await first + book(Array(commands[first.count...]))
         }
-        if let highest = new.values.joined().map(\.number).max() { highWaterMark.record(booking: highest) }
+        if let highest = new.values.flatMap(\.bookings).map(\.number).max() { highWaterMark.record(booking: highest) }
         var results: [GroupBooking?] = []
         for command in commands {
-            if let members = new[command.delivery.id] {
-                results.append(.stored(members, isNew: true))
+            if let group = new[command.delivery.id] {
+                results.append(.stored(group, isNew: true))
             } else {
                 results += try await locks.run([command], key: { Subject.group($0.message.groupID).key }) {
                     [try await compareWithStored($0[0], lockWait: $1)]
@@ -48,8 +55,8 @@ extension BookingStore {
     }
 
     /// Stores the groups whose ids are new, and the reply addresses of the pending groups.
-    /// - Returns: the bookings by delivery id; nil if a request id is known, in which case nothing was stored.
-    private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: [StoredBooking]]? {
+    /// - Returns: the groups by delivery id; nil if a request id is known, in which case nothing was stored.
+    private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: StoredGroup]? {
         try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             connection.enqueue("SAVEPOINT before_groups")
             let new = try connection.insertGroups(commands)
@@ -69,11 +76,19 @@ extension BookingStore {
                 command.message.requests.compactMap { bookings[$0.requestID] }
             }
             connection.storeMembers(new.flatMap(members))
-            for changed in try connection.sellSeats(new.map(members), logger: logger) {
-                bookings[changed.requestID] = changed
+            let sold = try connection.sellSeats(new.map(members), logger: logger)
+            for changed in sold.changed { bookings[changed.requestID] = changed }
+            var groups: [Int: StoredGroup] = [:]
+            var awaited: [AwaitedGroup] = []
+            for (command, unknownHolds) in zip(new, sold.ignored) {
+                let group = StoredGroup(bookings: members(of: command), ignored: command.ignored + unknownHolds)
+                groups[command.delivery.id] = group
+                if group.bookings.hasPending {
+                    awaited.append((command.message.groupID, command.delivery, group.ignored))
+                }
             }
-            connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending }.map(\.awaited))
-            return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
+            connection.storeReplyAddresses(ofGroups: awaited)
+            return groups
         }
     }
 
@@ -88,14 +103,12 @@ extension BookingStore {
             for (request, booking) in zip(group.requests, bookings) {
                 if try !connection.isDuplicate(request, from: command.sender, of: booking) { return .otherContents }
             }
-            if bookings.hasPending { connection.storeReplyAddresses(ofGroups: [command.awaited]) }
-            return .stored(bookings, isNew: false)
+            if bookings.hasPending {
+                connection.storeReplyAddresses(ofGroups: [(group.groupID, command.delivery, command.ignored)])
+            }
+            return .stored(StoredGroup(bookings: bookings, ignored: command.ignored), isNew: false)
         }
     }
-}
-
-extension Groups.Entry {
-    fileprivate var awaited: AwaitedGroup { (message.groupID, delivery, ignored) }
 }
 
 extension BookingGroup {

@@ -55,7 +55,7 @@ extension BookingStore {
             // batch is inserted in the order of its request ids.
             let arrivals = entries.filter { $0.message.needsSale && result.creators.contains($0.delivery.id) }
             let parties = arrivals.compactMap { result.bookings[$0.message.requestID] }.map { [$0] }
-            for booking in try connection.sellSeats(parties, logger: logger) {
+            for booking in try connection.sellSeats(parties, logger: logger).changed {
                 result.bookings[booking.requestID] = booking
             }
             connection.storeReplyAddresses(Self.waiting(entries, result))

@@ -16,6 +16,7 @@ struct Groups: Sendable {
         let group = command.message
         let delivery = command.delivery
         let bookings: [StoredBooking]
+        let ignored: [String]
         let isNew: Bool
         switch booking {
         case nil:
@@ -26,7 +27,7 @@ struct Groups: Sendable {
             return .reply(
                 delivery, .failed(.requestIDReused, "a request_id is repeated in the group, or is already in use"))
         case .stored(let stored, let areNew):
-            bookings = stored
+            (bookings, ignored) = (stored.bookings, stored.ignored)
             isNew = areNew
         }
         if isNew { for booking in bookings { counters.stored(booking, by: delivery) } }
@@ -46,6 +47,6 @@ struct Groups: Sendable {
         return .done(
             mustPublish ? messages + mails.messages(causedBy: delivery) : [],
             replies: repliesNow
-                ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: command.ignored)) : [])
+                ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: ignored)) : [])
     }
 }

@@ -36,6 +36,8 @@ struct Sale {
     var seats: SeatInventory
     /// The valid holds that the requests name.
     var holds: [HeldSeats.Key: HeldSeats] = [:]
+    /// The named holds that their publisher does not have, not even as expired holds.
+    var unknownHolds: Set<HoldKey> = []
     /// The rejected requests, by booking number.
     private(set) var rejections: [Int: Rejection] = [:]
     /// The prices that are held or differ from the destination's price, by booking number.
@@ -78,6 +80,14 @@ struct Sale {
         for booking in replaced { seats.takeSeat(on: booking.flightID) }
         omitMails(to: party)
         return false
+    }
+
+    /// The fields of a group or an exchange that name an unknown hold, for the reply's `ignored`.
+    func ignoredFields(of party: [Request]) -> [String] {
+        party.enumerated().compactMap { index, request in
+            guard let hold = request.hold?.hold, unknownHolds.contains(hold) else { return nil }
+            return "requests[\(index)].hold_id"
+        }
     }
 
     private mutating func omitMails(to party: [Request]) {

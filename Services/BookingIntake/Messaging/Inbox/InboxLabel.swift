@@ -37,7 +37,7 @@ struct InboxLabel: Sendable {
 extension InboxLabel {
     init(_ command: InboxCommand, _ delivery: Delivery) {
         let accessSet = command.accessSet
-        self.init(publisher: delivery.fairQueuingKey, subject: accessSet.writes.first)
+        self.init(publisher: delivery.publisher, subject: accessSet.writes.first)
         let affected = accessSet.writes + accessSet.creates
         if affected.count > 1 || accessSet.followsSchedules {
             var keys = affected.map(\.key)

@@ -19,6 +19,7 @@ struct WaitLimits: Sendable {
         let grace = retrySchedule.delays.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
         switch execution {
         case .waits(.request(let subject, _)):
+            if claimed.command.valid?.waitsForRequest == false { return .reply(.notFound(subject)) }
             let deadline = Timestamp(
                 milliseconds: claimed.entry.storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
             guard let drainedAt, drainedAt > deadline else { return .waits(.request(subject, until: deadline)) }

@@ -6,17 +6,20 @@ extension PostgresConnection {
     /// Assigns seats and fares to new bookings in the given order, and rejects the bookings that cannot be sold.
     /// - Parameter parties: each party is the members of a group, or a single booking, and is booked completely or not
     ///   at all.
-    /// - Returns: the bookings that were rejected or repriced, in their current state.
-    func sellSeats(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
+    /// - Returns: the current state of the bookings that were rejected or repriced, and each party's ignored fields.
+    func sellSeats(
+        _ parties: [[StoredBooking]], logger: Logger
+    ) throws(PostgresError) -> (changed: [StoredBooking], ignored: [[String]]) {
         let requests = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
         let pending = requests.joined().filter { $0.booking.status == .pending }
-        var sale = try beginSale(to: pending, of: lockSeats(on: pending.compactMap(\.booking.flightID)), logger: logger)
+        var sale = try beginSale(
+            to: Array(requests.joined()), of: lockSeats(on: pending.compactMap(\.booking.flightID)), logger: logger)
         for party in requests { sale.decide(party) }
         store(sale.seats)
         let repriced = parties.joined().compactMap { booking in
             sale.prices[booking.number].map { booking.repriced($0.price) }
         }
-        return try storeExceptSeats(sale) + repriced
+        return (try storeExceptSeats(sale) + repriced, requests.map(sale.ignoredFields))
     }
 
     /// Creates a ``Sale`` with the valid holds that the requests name.
@@ -28,8 +31,8 @@ extension PostgresConnection {
         let lookup = lookUpHeldSeats(named)
         let seats = try seats()
         let holds = try heldSeats(foundBy: lookup, on: seats)
-        try reportUnknown(holds: named.filter { holds[$0] == nil }.map(\.hold), to: logger)
-        return Sale(seats: seats, holds: holds)
+        let invalid = requests.compactMap(\.hold).filter { holds[$0] == nil }.map(\.hold)
+        return Sale(seats: seats, holds: holds, unknownHolds: try unknownHolds(among: invalid, logger: logger))
     }
 
     /// Stores the used holds, the rejections and the prices. Only rejections need a round trip before the commit.

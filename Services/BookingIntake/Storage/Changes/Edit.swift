@@ -29,8 +29,10 @@ extension Edit {
             identity: delivery.identity(with: JSON.encode(change)), revision: change.revision, email: change.email)
     }
 
-    /// One edit for each booking of a `trip.change`. Each identity depends on the whole command.
+    /// One edit for each booking of a `trip.change`. Each identity depends on all bookings and new values.
     static func all(of trip: TripChange, in delivery: Delivery) -> [Edit] {
+        var trip = trip
+        trip.waitForRequest = nil
         let contents = String(ContentHash(of: [JSON.encode(trip)]).bits, radix: 16)
         let fields = PassengerDetails(trip.change).fields.map(\.name)
         return trip.requestIDs.map { id in

@@ -33,18 +33,18 @@ extension PostgresConnection {
         return holds
     }
 
-    /// Counts and logs the requests that name a hold which their publisher does not have. The usual cause is a missing
-    /// `user_id`. That mistake would otherwise go unnoticed until the sender's own hold makes a request fail with
-    /// `flight_full`.
-    func reportUnknown(holds invalid: [HoldKey], to logger: Logger) throws(PostgresError) {
-        if invalid.isEmpty { return }
+    /// Finds, counts and logs the holds that their publisher has never had. The usual cause is a request without the
+    /// publisher's name.
+    func unknownHolds(among invalid: [HoldKey], logger: Logger) throws(PostgresError) -> Set<HoldKey> {
+        if invalid.isEmpty { return [] }
         let known = try holds(invalid)()
         let unknown = invalid.filter { known[$0] == nil }
-        guard let first = unknown.first else { return }
+        guard let first = unknown.first else { return [] }
         Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
         logger.warning(
-            "requests name an unknown hold; check that they have the user_id of the hold's publisher",
+            "requests name an unknown hold; check that their routing key names the hold's publisher",
             metadata: ["count": "\(unknown.count)", "publisher": "\(first.publisher)", "hold_id": "\(first.id)"])
+        return Set(unknown)
     }
 
     /// Stores the remaining seats, and deletes the rows that have none.

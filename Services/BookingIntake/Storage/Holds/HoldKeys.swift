@@ -14,7 +14,7 @@ extension HoldKey {
     }
 
     init<Message>(_ id: String, in command: Received<Message>) {
-        self.init(publisher: command.publisher ?? command.sender, id: id)
+        self.init(publisher: command.sender, id: id)
     }
 
     init(_ row: PostgresRow) throws(PostgresError) {

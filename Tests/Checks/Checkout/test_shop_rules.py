@@ -1,0 +1,68 @@
+"""A shop that ends every routing key with its name, and sends no `user_id`."""
+
+import uuid
+
+import pytest
+
+from harness import Installation
+
+from .shop import Shop, request
+
+
+@pytest.fixture(scope="module")
+def installation(servers, binaries):
+    with Installation.isolated(servers, binaries) as installation:
+        installation.env["FAST_RETRY"] = "0"
+        installation.start_all(["booking-intake", "booking-intake", "pricing"])
+        yield installation
+
+
+@pytest.fixture
+def shop(installation):
+    return Shop(installation.env["AMQP_URL"])
+
+
+def new_flight(shop, seats):
+    flight = uuid.uuid4().hex[:8]
+    assert shop.ask("flight.schedule", {"flight_id": flight, "destination": "Cali", "seats": seats, "departs_at": "2099-01-01T10:00:00Z"})["ok"]
+    return flight
+
+
+def test_name_owns_the_hold_the_booking_and_the_refund(shop):
+    flight = new_flight(shop, seats=1)
+    assert shop.ask("query.flight.shop-7", {"flight_id": flight})["seats_free"] == 1
+    assert shop.ask("query.quote.shop-7", {"destination": "Cali", "flight_id": flight})["total_price"] > 0
+    assert shop.ask("seats.hold.shop-7", {"hold_id": flight, "flights": [{"flight_id": flight, "seats": 1}]})["ok"]
+    booking = request("own", flight_id=flight, hold_id=flight)
+    outcome = shop.ask("booking.request.shop-7", booking)
+    assert (outcome["status"], outcome["publisher"]) == ("confirmed", "shop-7")
+    assert shop.ask("booking.request.shop-8", booking)["code"] == "request_id_reused"
+    assert shop.ask("trip.cancel.shop-7", {"request_ids": ["own"]})["ok"]
+    assert shop.ask("query.history.shop-7", {"request_id": "own"})["steps"][-1]["by"] == "shop-7"
+
+
+@pytest.mark.parametrize("seats, status", [(2, "confirmed"), (1, "rejected")])
+def test_reply_to_a_group_names_an_unknown_hold(shop, seats, status):
+    flight = new_flight(shop, seats)
+    assert shop.ask("seats.hold.shop-7", {"hold_id": flight, "flights": [{"flight_id": flight, "seats": 1}]})["ok"]
+    requests = [request(f"{flight}.{hold}", flight_id=flight, hold_id=hold) for hold in (flight, "mistyped")]
+    reply = shop.reply(shop.send("booking.group.shop-7", {"group_id": flight, "requests": requests}))
+    assert (reply["bookings"][1]["status"], reply.get("ignored")) == (status, ["requests[1].hold_id"])
+
+
+def test_reply_to_an_exchange_names_an_unknown_hold(shop):
+    flight = new_flight(shop, seats=1)
+    shop.ask("booking.request.shop-7", request("old", flight_id=flight))
+    exchange = {"requests": [request("new", replaces="old", flight_id=flight, hold_id="mistyped")], "wait_for_request": False}
+    assert shop.reply(shop.send("trip.exchange.shop-7", exchange)).get("ignored") == ["requests[0].hold_id"]
+
+
+@pytest.mark.parametrize("key, body", [
+    ("trip.cancel", {"request_ids": ["mistyped"]}),
+    ("trip.change", {"request_ids": ["mistyped"], "phone": "1"}),
+    ("trip.exchange", {"requests": [request("unused", replaces="mistyped")]})])
+def test_command_need_not_wait_for_a_request(shop, key, body):
+    waiting = shop.send("trip.cancel.shop-7", {"request_ids": [f"unknown-{key}"]})
+    assert shop.reply(shop.send(f"{key}.shop-7", body | {"wait_for_request": False}))["code"] == "not_found"
+    assert shop.ask("booking.request.shop-7", request(f"unknown-{key}"))
+    assert shop.reply(waiting) == {"ok": True}, "the default still waits"
