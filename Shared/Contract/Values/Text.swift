@@ -14,24 +14,13 @@ public enum Text {
         return String(scalars)
     }
 
-    /// Returns only the letters and digits of a text, in lower case and without the accents of Spanish and Portuguese,
-    /// for comparing what people type.
+    /// Returns only the letters and digits of a text, in lower case and without accents, for comparing and sorting what
+    /// people type.
     public static func folded(_ text: String) -> String {
-        var result = ""
-        for scalar in nfc(text).unicodeScalars
-        where scalar.properties.isAlphabetic || scalar.properties.numericType != nil {
-            switch scalar {
-            case "á", "à", "â", "ã", "ä", "Á", "À", "Â", "Ã", "Ä": result.append("a")
-            case "é", "è", "ê", "ë", "É", "È", "Ê", "Ë": result.append("e")
-            case "í", "ì", "î", "ï", "Í", "Ì", "Î", "Ï": result.append("i")
-            case "ó", "ò", "ô", "õ", "ö", "Ó", "Ò", "Ô", "Õ", "Ö": result.append("o")
-            case "ú", "ù", "û", "ü", "Ú", "Ù", "Û", "Ü": result.append("u")
-            case "ñ", "Ñ": result.append("n")
-            case "ç", "Ç": result.append("c")
-            default: result += scalar.properties.lowercaseMapping
-            }
-        }
-        return result
+        String(
+            withoutCaseAndAccents(text).unicodeScalars.filter {
+                $0.properties.isAlphabetic || $0.properties.numericType != nil
+            })
     }
 
     /// The base forms of the letters that Unicode does not decompose into a base letter and an accent.
@@ -39,6 +28,7 @@ public enum Text {
 
     /// The text in lower case and without accents. No letter becomes two, which the search for names relies on.
     package static func withoutCaseAndAccents(_ text: String) -> String {
+        if text.utf8.allSatisfy({ $0 < 0x80 }) { return text.lowercased() }
         var result = ""
         for scalar in text._nfd where scalar.properties.generalCategory != .nonspacingMark {
             let lower = scalar.properties.lowercaseMapping

@@ -4,8 +4,8 @@ import CarameloTime
 
 /// Looks up what an import needs from the services: destinations, departures and possible duplicates.
 struct ImportLookup: Sendable {
-    /// The registered destinations by folded name. The value is nil if several names differ only in case or accents.
-    private let destinations: [String: String?]
+    /// The registered destinations by folded name.
+    private let destinations: [String: [String]]
     private let names: Set<String>
     private var departures: [String: Day?] = [:]
     /// False after a query has failed. No further queries are sent, because each would wait for its timeout.
@@ -34,7 +34,7 @@ struct ImportLookup: Sendable {
         today = Day(inImport: .now)
         let all = if case .answered(let list) = reply { list.destinations.map(\.destination) } else { [String]() }
         names = Set(all)
-        destinations = Dictionary(all.map { ($0.folded, $0) }, uniquingKeysWith: { _, _ in nil })
+        destinations = Dictionary(grouping: all, by: \.folded)
     }
 
     /// Fetches the departure of each flight that is not known yet.
@@ -78,8 +78,10 @@ struct ImportLookup: Sendable {
 
     /// The registered name of a destination: `san andres` is San Andrés.
     func destination(_ name: String) -> String {
-        guard !names.contains(name), let found = destinations[name.folded], let found else { return name }
-        return found
+        guard !names.contains(name), var found = destinations[name.folded] else { return name }
+        // The destination is a part of the generated id, so the choice among similar names must never change.
+        if found.count > 1 { found.removeAll { $0.foldedForIDs != name.foldedForIDs } }
+        return found.count == 1 ? found[0] : name
     }
 
     /// The day on which a flight departs; nil if the flight has not been fetched or was not found.

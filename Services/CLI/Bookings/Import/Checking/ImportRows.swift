@@ -95,7 +95,7 @@ struct ImportRows {
         var hash = ImportHash()
         hash.add(id)
         var name = ImportHash()
-        if sharesIDs { name.add(row.request.passengerName.folded) }
+        if sharesIDs { name.add(row.request.passengerName.foldedForIDs) }
         let use = FirstUse(
             contents: UInt32(truncatingIfNeeded: row.record?.contentHash ?? row.request.contentHash),
             name: UInt32(truncatingIfNeeded: name.value), line: UInt32(clamping: row.location.line))

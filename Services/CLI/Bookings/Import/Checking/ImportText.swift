@@ -65,6 +65,14 @@ extension Unicode.Scalar {
 extension String {
     /// The text in a form for comparisons that ignore case, accents and punctuation. See `Text.folded(_:)`.
     var folded: String { Text.folded(self) }
+
+    /// Like ``folded``, but removes only the accents of Spanish and Portuguese. Stored request ids are derived from
+    /// this form, so it must never change.
+    var foldedForIDs: String {
+        Text.nfc(self).unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }
+            .map(\.properties.lowercaseMapping)
+            .map { "áàâãäéèêëíìîïóòôõöúùûüñç".contains($0) ? $0.folded : $0 }.joined()
+    }
 }
 
 extension Int {
