@@ -195,8 +195,7 @@ public struct BookingOutcome: Event {
             && totalPrice.map { 0...3 * Contract.amounts.upperBound ~= $0 } ?? true
     }
 
-    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
-    /// this initializer throw.
+    /// Decodes the event.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]

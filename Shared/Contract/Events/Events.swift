@@ -82,8 +82,7 @@ public struct CandyAccounted: Event {
         bookingNumber > 0 && Contract.amounts.contains(count) && Contract.amounts.contains(cost)
     }
 
-    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
-    /// this initializer throw.
+    /// Decodes the event.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]

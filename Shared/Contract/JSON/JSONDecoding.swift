@@ -189,35 +189,45 @@ extension JSONDecoding {
     }
 }
 
-/// Reads the members of an object without the standard library's containers, which take nearly twice as long. The
-/// difference matters for the events of every booking. This type works only with the decoder of `JSON.decode`.
-struct JSONMembers<Key: CodingKey> {
-    private let object: JSON.Object
+/// Reads the members of an object. With the decoder of `JSON.decode`, it bypasses the standard library's containers,
+/// which take nearly twice as long. The difference matters for the events of every booking.
+enum JSONMembers<Key: CodingKey> {
+    case object(JSON.Object)
+    case container(KeyedDecodingContainer<Key>)
 
     init(_ decoder: any Decoder, keyedBy type: Key.Type) throws {
-        guard let decoding = decoder as? JSONDecoding else {
-            throw JSONDecoding.Mismatch(field: "", expected: "to be read by JSON.decode")
+        if let decoding = decoder as? JSONDecoding {
+            self = .object(try decoding.members())
+        } else {
+            self = .container(try decoder.container(keyedBy: type))
         }
-        object = try decoding.members()
     }
 
     /// Returns a required member.
     subscript<Value: JSONReadable>(key: Key) -> Value {
-        get throws(JSONDecoding.Mismatch) {
-            let name = key.stringValue
-            guard let value = object[name] else {
-                throw JSONDecoding.Mismatch(field: name, expected: "a value, there is none")
+        get throws {
+            switch self {
+            case .container(let container): return try container.decode(Value.self, forKey: key)
+            case .object(let object):
+                let name = key.stringValue
+                guard let value = object[name] else {
+                    throw JSONDecoding.Mismatch(field: name, expected: "a value, there is none")
+                }
+                return try read(value, name)
             }
-            return try read(value, name)
         }
     }
 
     /// Returns an optional member; nil if it is absent or null.
     subscript<Value: JSONReadable>(key: Key) -> Value? {
-        get throws(JSONDecoding.Mismatch) {
-            let name = key.stringValue
-            guard let value = object[name], !value.isNull else { return nil }
-            return try read(value, name) as Value
+        get throws {
+            switch self {
+            case .container(let container): return try container.decodeIfPresent(Value.self, forKey: key)
+            case .object(let object):
+                let name = key.stringValue
+                guard let value = object[name], !value.isNull else { return nil }
+                return try read(value, name) as Value
+            }
         }
     }
 
@@ -232,7 +242,7 @@ struct JSONMembers<Key: CodingKey> {
 }
 
 /// A type that ``JSONMembers`` reads.
-protocol JSONReadable {
+protocol JSONReadable: Decodable {
     /// A description of the expected value for error messages, such as "an integer".
     static var expectation: String { get }
     /// Fails for a value of another type.

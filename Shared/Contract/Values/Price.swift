@@ -52,8 +52,7 @@ public struct BookingAccepted: Event {
     /// Whether the fare and the taxes are within ``Contract/amounts``.
     public var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
 
-    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
-    /// this initializer throw.
+    /// Decodes the event.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
@@ -171,8 +170,7 @@ public struct BookingPriced: Event {
             && totalPrice == baseFare - discount + tax + petTax && discount <= baseFare
     }
 
-    /// Decodes the event. Only the decoder of ``JSON`` is supported; any other decoder, such as `JSONDecoder`, makes
-    /// this initializer throw.
+    /// Decodes the event.
     public init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]

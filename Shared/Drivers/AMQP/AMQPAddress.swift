@@ -65,3 +65,14 @@ public struct AMQPAddress: Sendable, Equatable {
         }
     }
 }
+
+extension AMQPAddress: CustomStringConvertible, CustomReflectable {
+    /// The address for people to read, without the password.
+    public var description: String { "\(isTLS ? "amqps" : "amqp")://\(user)@\(authority)/\(vhost == "/" ? "" : vhost)" }
+
+    /// The properties that `dump` and debuggers show, without the password.
+    public var customMirror: Mirror {
+        Mirror(
+            self, children: ["host": host, "port": port, "user": user, "vhost": vhost, "isTLS": isTLS, "files": files])
+    }
+}

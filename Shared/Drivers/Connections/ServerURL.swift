@@ -130,3 +130,13 @@ extension String {
         String(self[..<(lastIndex { !$0.isNewline }.map(index(after:)) ?? startIndex)])
     }
 }
+
+extension ServerURL: CustomReflectable {
+    /// The properties that `print` and `dump` show. The password is omitted, as are the options, which may contain one.
+    public var customMirror: Mirror {
+        let children: KeyValuePairs<String, Any> = [
+            "scheme": scheme, "user": user as Any, "host": host, "port": port as Any, "path": path,
+        ]
+        return Mirror(self, children: children, displayStyle: .struct)
+    }
+}
