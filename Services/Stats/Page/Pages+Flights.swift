@@ -35,10 +35,12 @@ extension Pages {
         }
         let format = context.query["file"]
         // The default download is the boarding list, so it must never include passengers who have lost their seats.
-        let lostSeat = flight.status == .cancelled && (format == nil || context.query["lost_seat"] != nil)
-        guard let table = await PassengerTable(of: id, lostSeat: lostSeat, queries, context) else {
+        let isForCalls = format == nil || context.query["to_call"] != nil
+        let lostSeat = flight.status == .cancelled && (isForCalls || context.query["lost_seat"] != nil)
+        guard var table = await PassengerTable(of: id, lostSeat: lostSeat, queries, context) else {
             return missingFlight(id, isUnknown: false, context)
         }
+        if !isForCalls { table.outOfOrder = [] }
         if let format { return try table.download.file(format) }
         let changes = await changes(ChangesQuery(flightID: id), of: flight, context)
         return context.page(id) {

@@ -11,7 +11,7 @@ import CarameloWorkbook
 struct PassengerTable {
     private(set) var passengers: [Passenger]
     /// The passengers who can no longer take their flights in the booked order.
-    let outOfOrder: [Passenger]
+    var outOfOrder: [Passenger]
     private let flightID: String
     private let lostSeat: Bool
     private let context: RequestContext
@@ -75,7 +75,7 @@ struct PassengerTable {
         }
         return PageTable(
             sheet: Spreadsheet(title: flightID, headings: headings, rows: rows), path: "/flights",
-            query: ["id": flightID, "lost_seat": lostSeat ? "1" : nil], formatter: context.formatter)
+            query: ["id": flightID, "to_call": lostSeat ? "1" : nil], formatter: context.formatter)
     }
 
     private var headings: [String] {

@@ -22,7 +22,7 @@ extension Flights {
         var id: String
         @Option(help: ArgumentHelp("Write the list to this file: .csv or .xlsx.", valueName: "file"))
         var output: String?
-        @Flag(help: "List the passengers who lost their seats on a cancelled flight; needed only with --json.")
+        @Flag(help: "List only the passengers who lost their seats on a cancelled flight, for example to refund them.")
         var lostSeat = false
         @OptionGroup var broker: Broker
 
@@ -38,7 +38,8 @@ extension Flights {
             // With `--output`, standard output may carry the spreadsheet, so notes go to standard error.
             let notes = output == nil ? Output.standard : Output.error
             if let flight, isCancelled || output == nil { notes.line(flight.headline(on: notes)) }
-            let list = try await Manifest(of: id, hasLostSeats: lostSeat || isCancelled, broker)
+            let list = try await Manifest(
+                of: id, hasLostSeats: lostSeat || isCancelled, listsOutOfOrder: !lostSeat, broker)
             if let output { return try list.sheet.save(to: output) }
             if !broker.json { list.write() }
         }
@@ -54,7 +55,7 @@ extension Flights {
 
         var isEmpty: Bool { passengers.isEmpty && outOfOrder?.isEmpty != false }
 
-        init(of id: String, hasLostSeats: Bool, _ broker: Broker) async throws {
+        init(of id: String, hasLostSeats: Bool, listsOutOfOrder: Bool = true, _ broker: Broker) async throws {
             var passengers: [Passenger] = []
             try await broker.askPages(
                 { after in
@@ -66,7 +67,7 @@ extension Flights {
             self.hasLostSeats = hasLostSeats
             self.passengers = passengers
             outOfOrder =
-                broker.json
+                broker.json || !listsOutOfOrder
                 ? [] : try await broker.withClient { await broker.queries(on: $0).passengersOutOfOrder(of: id) }
             if outOfOrder == nil { Output.error.line("The passengers whose flights are out of order are omitted.") }
         }
