@@ -23,7 +23,12 @@ extension BookingStore {
         let all = isWholeTrip ? found : try await members(of: member.tripID)
         trip.outOfOrder = FlightConflict.listed(Trip(all.map(\.booking)).conflicts.map(\.flights))
         if query.withNumericIDs == true {
-            trip.hasNumericIDs = try await !run("SELECT FROM bookings WHERE \(.hasNumericID) LIMIT 1").isEmpty
+            let numericIDs = try await run(
+                """
+                (SELECT FROM bookings WHERE \(.isNumeric("request_id")) ORDER BY number LIMIT 1)
+                UNION ALL (SELECT FROM groups WHERE \(.isNumeric("group_id")) ORDER BY group_id LIMIT 1)
+                """)
+            trip.hasNumericIDs = !numericIDs.isEmpty
         }
         return trip
     }
@@ -58,6 +63,6 @@ extension BookingStore {
 }
 
 extension PostgresStatement {
-    /// Whether a booking's request id consists of digits.
-    static let hasNumericID: PostgresStatement = "request_id ~ '^[0-9]+$'"
+    /// Whether an id consists of digits.
+    static func isNumeric(_ column: PostgresStatement) -> PostgresStatement { "\(column) ~ '^[0-9]+$'" }
 }

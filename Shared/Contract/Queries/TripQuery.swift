@@ -60,7 +60,7 @@ public struct TripBookings: Codable, Sendable, Equatable {
     /// Up to 20 pairs of flights that a passenger can no longer take in order; nil if there are none. Every page has
     /// the same list.
     public package(set) var outOfOrder: [FlightConflict]?
-    /// Whether any request id of the installation consists of digits, and so can be mistaken for a booking's number.
+    /// Whether any request or group id consists of digits, and so can be mistaken for a booking's number.
     package var hasNumericIDs: Bool?
 
     /// Creates a page. Pass nil as `next` for the last page.

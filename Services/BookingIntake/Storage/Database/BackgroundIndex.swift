@@ -26,14 +26,18 @@ struct BackgroundIndex: Sendable {
     static let refunds = BackgroundIndex(
         title: "index of refunds", name: "bookings_by_refund",
         columns: "(cancelled_at, number) WHERE cancelled_at IS NOT NULL")
-    /// Tells whether any request id consists of digits. Until it is built, that check can read the whole table.
+    /// These two indexes tell whether any id consists of digits. Until they are built, that check can read both tables.
     static let numericIDs = BackgroundIndex(
-        title: "index of numeric ids", name: "bookings_with_numeric_ids", columns: "(number) WHERE \(.hasNumericID)")
+        title: "index of numeric ids", name: "bookings_with_numeric_ids",
+        columns: "(number) WHERE \(.isNumeric("request_id"))")
+    static let numericGroupIDs = BackgroundIndex(
+        title: "index of numeric group ids", name: "groups_with_numeric_ids", table: "groups",
+        columns: "(group_id) WHERE \(.isNumeric("group_id"))")
     /// Finds the bookings that were moved off a cancelled flight. Until it is built, that search reads all changes.
     static let rebookings = BackgroundIndex(
         title: "index of rebookings", name: "changes_of_cancelled_flights", table: "booking_changes",
         columns: "((\(.formerFlight)), booking_number) WHERE reason = 'flight_cancelled'")
-    static let all = [flights, addresses, sales, refunds, numericIDs, rebookings]
+    static let all = [flights, addresses, sales, refunds, numericIDs, numericGroupIDs, rebookings]
 
     /// Creates the index during the migration of a new database. A concurrent build would deadlock if several replicas
     /// start together.

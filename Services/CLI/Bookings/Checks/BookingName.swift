@@ -7,9 +7,7 @@ import CarameloLanguages
 
 /// Decides whether a command's argument is a booking's number or its request id.
 ///
-/// A request id may consist of digits, and always takes precedence. A script's command may arrive before the request
-/// that it refers to, and must then not affect the unrelated booking with that number. In a script, digits are
-/// therefore read as a number only if no request id in the installation consists of digits, and never with `--json`.
+/// A request id always takes precedence, and is the only meaning with `--json`. Otherwise ``BookingNumber`` decides.
 struct BookingName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request }
 
@@ -25,22 +23,23 @@ struct BookingName: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "What <booking> is. By default, digits are a number on a terminal if no booking has that id, "
-                + "in a script if no request id consists of digits, and never with --json.",
+                + "in a script if no request or group id consists of digits, and never with --json.",
             valueName: "kind"))
     var by: Kind?
 
     func resolve(_ text: String, _ broker: Broker) async throws -> Target {
         if by == .number { return try await require(number: text, broker) }
-        guard by == nil, !broker.json, let number = Self.number(in: text) else { return Target(id: text) }
+        guard by == nil, !broker.json, let number = BookingNumber.read(text) else { return Target(id: text) }
         return try await broker.withClient { client throws(ClientError) in
             guard let found = try? await Self.find(number: number, client, broker) else { return Target(id: text) }
-            if found.hasNumericIDs == false { return found.target }
-            guard await Self.isUnknown(id: text, client, broker) else { return Target(id: text) }
-            if broker.isInteractive { return found.target }
-            ConfirmationPrompt.warn([
-                "\(text.printable) is read as a request id, because request ids may consist of digits here. "
-                    + "For the booking with that number, add --by number."
-            ])
+            if found.trip.hasNumericIDs == false { return found.target }
+            guard await Self.isUnknown(BookingQuery(requestID: text), client, broker) else { return Target(id: text) }
+            if BookingNumber.isMeant(in: found.trip, broker),
+                await Self.isUnknown(TripQuery(groupID: text), client, broker)
+            {
+                return found.target
+            }
+            ConfirmationPrompt.warn([BookingNumber.advice(on: text)])
             return Target(id: text)
         }
     }
@@ -55,15 +54,8 @@ struct BookingName: ParsableArguments {
         return target
     }
 
-    /// Extracts a booking number from a text such as `1042` or a line pasted from a mail. Digits with leading zeros,
-    /// such as `0042`, can only be an id.
-    static func number(in text: String) -> Int? {
-        let digits = PastedText.name(in: text)
-        return Int(digits).flatMap { $0 > 0 && "\($0)" == digits ? $0 : nil }
-    }
-
     private func require(number text: String, _ broker: Broker) async throws -> Target {
-        guard let number = Self.number(in: text) else {
+        guard let number = BookingNumber.read(text) else {
             throw ValidationError("\(text.shown) is not a booking number.")
         }
         let found = try await broker.withClient { client throws(ClientError) in
@@ -73,22 +65,18 @@ struct BookingName: ParsableArguments {
         return found
     }
 
-    /// Looks up a booking by its number. It uses `query.trip`, because publishers may not send `query.find`.
-    /// - Returns: the booking, and whether any request id consists of digits. Services up to release 1.0 omit that
-    ///   flag.
     private static func find(
         number: Int, _ client: BookingClient, _ broker: Broker
-    ) async throws(ClientError) -> (target: Target, hasNumericIDs: Bool?)? {
-        var query = TripQuery(bookingNumber: number)
-        query.withNumericIDs = true
+    ) async throws(ClientError) -> (target: Target, trip: TripBookings)? {
+        let query = BookingNumber.query(number)
         guard case .answered(let trip) = try await client.trip(query, of: broker.publisher, timeout: broker.timeout),
             let booking = trip.bookings.first(where: { $0.number == number })
         else { return nil }
-        return (Target(id: booking.id, byNumber: BookingSummary(booking)), trip.hasNumericIDs)
+        return (Target(id: booking.id, byNumber: BookingSummary(booking)), trip)
     }
 
-    private static func isUnknown(id: String, _ client: BookingClient, _ broker: Broker) async -> Bool {
-        guard case .failure(let problem) = await broker.queries(on: client).ask(BookingQuery(requestID: id)) else {
+    private static func isUnknown(_ query: some Answerable, _ client: BookingClient, _ broker: Broker) async -> Bool {
+        guard case .failure(let problem) = await broker.queries(on: client).ask(query) else {
             return false
         }
         return problem.code == .notFound || problem.code == .invalidRequest

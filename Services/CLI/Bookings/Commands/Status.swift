@@ -67,7 +67,7 @@ struct Status: AsyncParsableCommand {
     }
 
     private func warnOfNumber(_ id: String, _ queries: QueryClient) async {
-        guard BookingName.number(in: id) != nil, let other = await queries.booking(mistakenFor: id) else { return }
+        guard BookingNumber.read(id) != nil, let other = await queries.booking(mistakenFor: id) else { return }
         ConfirmationPrompt.warn([
             "\(id) is read as a request id. To see booking \(other.numberAndName), add --by number."
         ])

@@ -10,7 +10,11 @@ struct TripName: ParsableArguments {
 
     @Argument(help: ArgumentHelp("The number or request id of any booking, or the group's id.", valueName: "trip"))
     var text: String
-    @Option(help: ArgumentHelp("What <trip> is; needed only if it matches several trips.", valueName: "kind"))
+    @Option(
+        help: ArgumentHelp(
+            "What <trip> is. Needed if it matches several trips, "
+                + "and for a number in a script if any request or group id consists of digits.",
+            valueName: "kind"))
     var by: Kind?
 
     private typealias Match = (kind: Kind, trip: TripBookings)
@@ -19,15 +23,25 @@ struct TripName: ParsableArguments {
     func find(_ broker: Broker) async throws -> TripBookings {
         let matches = try await broker.withClient { client throws(ClientError) in try await self.matches(broker, client)
         }
-        guard let match = matches.first else {
+        guard var match = matches.first else {
             throw TripProblem.notFound("No trip matches \(text.shown). `bookings find` searches by name or address.")
         }
-        if matches.count == 1 { return match.trip }
-        let choices = matches.map { "--by \($0.kind) for booking \(BookingSummary($0.trip.bookings[0]).numberAndName)" }
-        throw TripProblem.ambiguous("\(text.shown) matches several trips. Add \(choices.joined(separator: ", or ")).")
+        guard matches.allSatisfy({ $0.trip.bookings[0].id == match.trip.bookings[0].id }) else {
+            let choices = matches.map {
+                "--by \($0.kind) for booking \(BookingSummary($0.trip.bookings[0]).numberAndName)"
+            }
+            throw TripProblem.ambiguous(
+                "\(text.shown) matches several trips. Add \(choices.joined(separator: ", or ")).")
+        }
+        if by == nil, matches.map(\.kind) == [.number], !BookingNumber.isMeant(in: match.trip, broker) {
+            throw TripProblem.notFound("No trip matches. " + BookingNumber.advice(on: text))
+        }
+        // The flag describes the installation, and does not belong in the output of `trip show --json`.
+        match.trip.hasNumericIDs = nil
+        return match.trip
     }
 
-    /// Returns the distinct trips that the text can mean. There may be several, because an id may consist of digits,
+    /// Returns the trips that the text can mean. There may be several, because an id may consist of digits,
     /// and a group id may equal a request id.
     private func matches(_ broker: Broker, _ client: BookingClient) async throws(ClientError) -> [Match] {
         var matches: [Match] = []
@@ -36,9 +50,7 @@ struct TripName: ParsableArguments {
             switch try await client.trip(query, of: broker.publisher, timeout: broker.timeout) {
             case .failed(let reply) where reply.code == .notFound || reply.code == .invalidRequest: continue
             case .failed(let reply): throw .unreadable(reply.reason)
-            case .answered(let trip):
-                guard let first = trip.bookings.first?.id else { continue }
-                if !matches.contains(where: { $0.trip.bookings[0].id == first }) { matches.append((kind, trip)) }
+            case .answered(let trip): if !trip.bookings.isEmpty { matches.append((kind, trip)) }
             }
         }
         return matches
@@ -47,7 +59,7 @@ struct TripName: ParsableArguments {
     private func query(by kind: Kind) -> TripQuery? {
         let id = PastedText.name(in: text)
         return switch kind {
-        case .number: Int(id).map { TripQuery(bookingNumber: $0) }
+        case .number: (by == .number ? Int(id) : BookingNumber.read(text)).map(BookingNumber.query)
         case .request: TripQuery(requestID: id)
         case .group: TripQuery(groupID: id)
         }

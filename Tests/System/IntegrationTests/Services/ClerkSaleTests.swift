@@ -71,16 +71,24 @@ struct ClerkSaleTests {
                 let shown = try await system.command("\(line) \(longTimeout)")
                 #expect(shown.contains("BACK departs before LATE arrives"), "\(line): \(shown)")
             }
+            let export = "flight passengers OUT --output - \(longTimeout)"
+            #expect(try await system.command(export).contains("Marta"))
+            #expect(try await !system.command("\(export) --lost-seat").contains("Marta"))
         }
     }
 
-    @Test("in a script, digits are not read as a booking number once any request id is numeric")
-    func numericIDs() async throws {
+    @Test("in a script, digits are not a booking number once any id is numeric", arguments: ["", " --with Bo,3"])
+    func numericIDs(companion: String) async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
             try await system.command("status 1")
-            try await system.command("request --name Li --age 30 --email li@example.com --flight OUT --id 9000")
-            for line in ["status 1", "cancel 1 --timeout 2", "change 1 --email x@example.com --timeout 2"] {
+            try await system.command("trip show 1 --json")
+            try await system.command("trip cancel 01", status: 2)
+            try await system.command(
+                "request --name Li --age 30 --email li@example.com --flight OUT --id 9000" + companion)
+            for line in [
+                "status 1", "trip cancel 1", "cancel 1 --timeout 2", "change 1 --email x@example.com --timeout 2",
+            ] {
                 #expect(try await system.command(line, status: 2).contains("--by number"), "\(line)")
             }
             #expect(try await system.bookings("status = 'confirmed' AND email = 'm@example.com'") == 2)
