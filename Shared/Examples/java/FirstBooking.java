@@ -54,12 +54,12 @@ public class FirstBooking {
             AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                     .contentType("application/json")
                     .deliveryMode(2) // persistent
-                    .messageId(order)
+                    .messageId(UUID.randomUUID().toString()) // new for each command, but unchanged if it is sent again
                     .replyTo(replyQueue)
-                    .userId(factory.getUsername()) // makes this login the owner of the booking
                     .build();
+            String key = "booking.group." + factory.getUsername(); // makes this login the owner of the booking
             boolean mandatory = true;
-            channel.basicPublish("bookings", "booking.group", mandatory, properties, group.getBytes(StandardCharsets.UTF_8));
+            channel.basicPublish("bookings", key, mandatory, properties, group.getBytes(StandardCharsets.UTF_8));
             channel.waitForConfirmsOrDie(10_000);
             body = replies.poll(30, TimeUnit.SECONDS);
         }

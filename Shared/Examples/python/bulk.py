@@ -36,7 +36,7 @@ def bookings(shop: Shop) -> Iterator[dict[str, Any]]:
     """All bookings of this publisher."""
     after = ""
     while True:
-        page = shop.ask(f"query.bookings.{shop.name}", {"after": after})
+        page = shop.ask("query.bookings", {"after": after})
         yield from page["bookings"]
         after = page.get("next", "")
         if not after:
@@ -63,7 +63,7 @@ def check(shop: Shop, database: Any) -> int:
             differences += 1
             print(f"differs: {request_id} is {here} here, {there} there")
     total = sum(booking["total_price"] for booking in known.values() if booking["status"] == "confirmed")
-    collected = shop.ask(f"query.report.{shop.name}", {})["total_collected"]
+    collected = shop.ask("query.report", {})["total_collected"]
     if total != collected:
         differences += 1
         print(f"differs: the bookings make {total}, the report says {collected}")

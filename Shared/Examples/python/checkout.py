@@ -79,7 +79,7 @@ class Checkout(Workflow):
         return super().new_sale(key, {"payment_token": cart["payment_token"], **messages(key, seats)})
 
     def hold(self, key: str, sale: Object) -> str:
-        reply = self.shop.ask(f"seats.hold.{self.shop.name}", sale["hold"])
+        reply = self.shop.ask("seats.hold", sale["hold"])
         if not reply["ok"]:
             sale["reason"] = reply["code"]
             return "failed"
@@ -115,7 +115,7 @@ class Checkout(Workflow):
         return "booked" if sale["is_sold"] else "releasing"
 
     def release(self, key: str, sale: Object) -> str:
-        self.shop.ask(f"seats.release.{self.shop.name}", {"hold_id": key})
+        self.shop.ask("seats.release", {"hold_id": key})
         return "failed"
 
 

@@ -28,11 +28,11 @@ with pika.BlockingConnection(parameters) as connection:
     properties = pika.BasicProperties(
         content_type="application/json",
         delivery_mode=2,  # persistent
-        message_id=order,
+        message_id=str(uuid.uuid4()),  # new for each command, but unchanged if the command is sent again
         reply_to=reply_queue,
-        user_id=parameters.credentials.username,  # makes this login the owner of the booking
     )
-    channel.basic_publish("bookings", "booking.group", json.dumps(group).encode(), properties, mandatory=True)
+    key = f"booking.group.{parameters.credentials.username}"  # makes this login the owner of the booking
+    channel.basic_publish("bookings", key, json.dumps(group).encode(), properties, mandatory=True)
     _, _, body = next(channel.consume(reply_queue, auto_ack=True, inactivity_timeout=30))
 
 if body is None:

@@ -26,7 +26,7 @@ def trip(shop: Shop, number: int) -> list[Object]:
     query: Object = {"booking_number": number}
     bookings: list[Object] = []
     while True:
-        page = shop.ask(f"query.trip.{shop.name}", query)
+        page = shop.ask("query.trip", query)
         if page.get("code") in ("not_found", "invalid_request"):
             return []
         if "code" in page:
@@ -96,7 +96,7 @@ class DateChange(Checkout):
         return next((f"wrong_{end}" for end in ("destination", "origin") if old.get(end) != new.get(end)), "")
 
     def book(self, key: str, sale: Object) -> str:
-        reply = self.shop.ask(f"trip.exchange.{self.shop.name}", {"requests": sale["requests"]})
+        reply = self.shop.ask("trip.exchange", {"requests": sale["requests"], "wait_for_request": False})
         # Credit only the bookings that this exchange has replaced. Another order may have cancelled or replaced them.
         new_ids = {request["request_id"] for request in sale["requests"]}
         credit = sum(booking["total_price"] for booking in trip(self.shop, sale["number"])
@@ -124,7 +124,7 @@ class Cancellation(Workflow):
         return "planned"
 
     def cancel(self, key: str, sale: Object) -> str:
-        reply = self.shop.ask(f"trip.cancel.{self.shop.name}", {"request_ids": sale["request_ids"]})
+        reply = self.shop.ask("trip.cancel", {"request_ids": sale["request_ids"], "wait_for_request": False})
         # Refund what is cancelled now, whatever the reply says. An exchanged booking has paid for the new seat.
         sale["refunds"] = {
             booking["request_id"]: booking["total_price"] for booking in trip(self.shop, sale["number"])

@@ -11,7 +11,7 @@ URL = os.environ.get("AMQP_URL") or "amqp://guest:guest@127.0.0.1:5672/"
 
 
 class Shop:
-    """A connection to the broker. The broker checks `user_id`, which names the publisher of a request."""
+    """A connection to the broker. Every routing key ends in the publisher's login, which the broker verifies."""
 
     def __init__(self) -> None:
         parameters = pika.URLParameters(URL)
@@ -26,8 +26,8 @@ class Shop:
         """Returns when the broker has the message."""
         properties = pika.BasicProperties(
             content_type="application/json", delivery_mode=2, message_id=identity, correlation_id=identity,
-            reply_to=reply_to, user_id=self.name, priority=priority)
-        self.channel.basic_publish("bookings", key, body.encode(), properties, mandatory=True)
+            reply_to=reply_to, priority=priority)
+        self.channel.basic_publish("bookings", f"{key}.{self.name}", body.encode(), properties, mandatory=True)
 
     def ask(self, key: str, body: dict[str, Any]) -> dict[str, Any]:
         """Returns the final reply. A reply can be lost, so the same message is sent again after a timeout."""
@@ -40,7 +40,7 @@ class Shop:
                 if answer is None:
                     break
                 found = json.loads(answer)
-                is_pending = key in ("booking.request", "booking.group", f"trip.exchange.{self.name}") and any(
+                is_pending = key in ("booking.request", "booking.group", "trip.exchange") and any(
                     booking.get("status") == "pending" for booking in found.get("bookings", [found]))
                 if properties.correlation_id == identity and not is_pending:
                     return dict(found)

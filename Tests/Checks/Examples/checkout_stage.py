@@ -12,6 +12,7 @@ from unittest.mock import patch
 
 import pytest
 
+from Checkout.shop import Shop as Operator
 from harness import HANG, ROOT, eventually
 
 pytest.importorskip("pika")
@@ -55,8 +56,7 @@ class Stage(contextlib.ExitStack):
 
     def __init__(self, operator_url, publisher_url):
         super().__init__()
-        with patch.object(shop, "URL", operator_url):
-            self.operator = shop.Shop()
+        self.operator = Operator(operator_url)
         self.enter_context(patch.object(shop, "URL", publisher_url))
         self.publisher, self.bank = shop.Shop(), Bank()
         self.rows = self.bank.rows

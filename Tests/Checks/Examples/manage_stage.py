@@ -45,7 +45,7 @@ class TripStage(Stage):
         """The sum of the trip's rows in the publisher's ledger."""
         query, total = {}, 0
         while True:
-            page = self.publisher.ask(f"query.sales.{self.publisher.name}", query)
+            page = self.publisher.ask("query.sales", query)
             total += sum(row["total_price"] for row in page["sales"] if row.get("group_id") == self.group)
             if "next" not in page:
                 return total

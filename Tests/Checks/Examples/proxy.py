@@ -16,7 +16,7 @@ import urllib.request
 
 fault, folder = sys.argv[1:]
 broker = urllib.parse.urlsplit(os.environ["AMQP_URL"].split(",")[0])
-REQUEST = re.compile(rb"\x0fbooking\.request|\x0dbooking\.group")
+REQUEST = re.compile(rb"(?s)\x08bookings.booking\.(request|group)")
 ACK, NACK = b"\x00\x3c\x00\x50", b"\x00\x3c\x00\x78"
 published = done = False
 

@@ -46,7 +46,7 @@ func newSale(key string, c cart, holdSeconds int) sale {
 }
 
 func (s *sale) holdSeats(shop *shop, _ bank) string {
-	answer := shop.ask("seats.hold."+shop.name, s.Hold)
+	answer := shop.ask("seats.hold", s.Hold)
 	if answer.Code != "" {
 		s.Reason = answer.Code
 		return "failed"
@@ -111,6 +111,6 @@ func (s *sale) refund(_ *shop, bank bank) string {
 }
 
 func (s *sale) release(shop *shop, _ bank) string {
-	shop.ask("seats.release."+shop.name, map[string]any{"hold_id": s.Hold.HoldID})
+	shop.ask("seats.release", map[string]any{"hold_id": s.Hold.HoldID})
 	return "failed"
 }

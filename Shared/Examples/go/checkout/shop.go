@@ -12,7 +12,7 @@ import (
 
 // shop is the shop's connection to the broker. Only one goroutine may use it.
 type shop struct {
-	name       string // the publisher's login, which the broker verifies in user_id
+	name       string // the publisher's login, with which every routing key ends
 	channel    *amqp.Channel
 	replyQueue string
 	replies    <-chan amqp.Delivery
@@ -56,9 +56,9 @@ func (s *shop) publish(key, id string, body []byte) {
 	if key == "booking.group" {
 		priority = 5
 	}
-	check(s.channel.PublishWithContext(context.Background(), "bookings", key, true /* mandatory */, false, amqp.Publishing{
+	check(s.channel.PublishWithContext(context.Background(), "bookings", key+"."+s.name, true /* mandatory */, false, amqp.Publishing{
 		ContentType: "application/json", DeliveryMode: amqp.Persistent, MessageId: id, CorrelationId: id,
-		ReplyTo: s.replyQueue, UserId: s.name, Priority: priority, Body: body,
+		ReplyTo: s.replyQueue, Priority: priority, Body: body,
 	}))
 	select {
 	case confirm, open := <-s.confirms:

@@ -22,10 +22,7 @@ func main() {
 	if len(os.Args) != 3 {
 		log.Fatal("usage: first-booking FLIGHT DESTINATION")
 	}
-	random := make([]byte, 16)
-	_, err := rand.Read(random)
-	check(err)
-	order := fmt.Sprintf("%x", random)
+	order := newID()
 	request := map[string]any{
 		"request_id": order + ".1", "passenger_name": "Ana Gómez", "passenger_age": 34, "email": "ana@example.com",
 		"flight_id": os.Args[1], "destination": os.Args[2],
@@ -44,6 +41,8 @@ func main() {
 	defer connection.Close()
 	channel, err := connection.Channel()
 	check(err)
+	check(channel.Confirm(false))
+	confirms := channel.NotifyPublish(make(chan amqp.Confirmation, 1))
 	returned := channel.NotifyReturn(make(chan amqp.Return, 1))
 	closed := channel.NotifyClose(make(chan *amqp.Error, 1))
 	queue, err := channel.QueueDeclare("", false, false, true, false, nil) // exclusive
@@ -55,12 +54,15 @@ func main() {
 	message := amqp.Publishing{
 		ContentType:  "application/json",
 		DeliveryMode: amqp.Persistent,
-		MessageId:    order,
+		MessageId:    newID(), // new for each command, but unchanged if the command is sent again
 		ReplyTo:      queue.Name,
-		UserId:       address.Username, // makes this login the owner of the booking
 		Body:         body,
 	}
-	check(channel.PublishWithContext(context.Background(), "bookings", "booking.group", mandatory, immediate, message))
+	key := "booking.group." + address.Username // makes this login the owner of the booking
+	check(channel.PublishWithContext(context.Background(), "bookings", key, mandatory, immediate, message))
+	if confirm, open := <-confirms; open && !confirm.Ack {
+		log.Fatal("the broker has refused the message")
+	}
 
 	select {
 	case reply, open := <-replies:
@@ -83,6 +85,13 @@ func main() {
 	case <-time.After(30 * time.Second):
 		log.Fatal("no reply within 30 s")
 	}
+}
+
+func newID() string {
+	random := make([]byte, 16)
+	_, err := rand.Read(random)
+	check(err)
+	return fmt.Sprintf("%x", random)
 }
 
 func check(err error) {

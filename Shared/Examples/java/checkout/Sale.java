@@ -70,7 +70,7 @@ class Sale {
                 bank.refund(hold.holdId, refund);
                 return isSold ? "booked" : "releasing";
             case "releasing":
-                shop.ask("seats.release." + shop.name, Map.of("hold_id", hold.holdId));
+                shop.ask("seats.release", Map.of("hold_id", hold.holdId));
                 return "failed";
             default:
                 throw new IllegalStateException("unknown state " + state);
@@ -78,7 +78,7 @@ class Sale {
     }
 
     private String holdSeats(Shop shop) throws Exception {
-        Messages.Reply reply = shop.ask("seats.hold." + shop.name, hold);
+        Messages.Reply reply = shop.ask("seats.hold", hold);
         if (reply.code != null) {
             reason = reply.code;
             return "failed";

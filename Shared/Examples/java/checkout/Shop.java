@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocket;
 class Shop {
     static final Gson JSON = new GsonBuilder().setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES).create();
 
-    /** The publisher's login, which the broker verifies in `user_id`. */
+    /** The publisher's login, with which every routing key ends. */
     final String name;
     final Channel channel;
     private final String replyQueue;
@@ -69,9 +69,9 @@ class Shop {
         // A customer is waiting, so a booking passes any bulk load. Other commands must have no priority.
         Integer priority = key.equals("booking.group") ? 5 : null;
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder().contentType("application/json")
-                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyQueue).userId(name).priority(priority).build();
+                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyQueue).priority(priority).build();
         boolean mandatory = true;
-        channel.basicPublish("bookings", key, mandatory, properties, body.getBytes(StandardCharsets.UTF_8));
+        channel.basicPublish("bookings", key + "." + name, mandatory, properties, body.getBytes(StandardCharsets.UTF_8));
         // A return arrives before its confirm.
         if (!channel.waitForConfirms(30_000) || returned.getAndSet(false)) {
             throw new IOException("no queue has accepted " + key);
