@@ -49,15 +49,15 @@ struct Counting: Sendable {
     /// Reconciles Redis with a checkpoint of PostgreSQL (`figures.settled` or `figures.checkpoint`), and asks
     /// booking-intake to replay any missing bookings.
     private func reconcile(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
-        let (rebuild, reason, missing, lostAt) = try await projection.reconcile(
+        let result = try await projection.reconcile(
             checkpoint.message,
             // The events of bookings that have just been decided may still be in flight.
             quietPeriod: .seconds(usesFastRetry ? 1 : 10),
             // Longer than any transaction of booking-intake.
             stallTimeout: .seconds(usesFastRetry ? 6 : 60))
-        Gauge(label: "caramelo.missing_parts").record(missing)
-        Gauge(label: "caramelo.database.went_back.seconds").record(lostAt)
-        guard let rebuild else { return .done() }
+        Gauge(label: "caramelo.missing_parts").record(result.missingParts)
+        Gauge(label: "caramelo.database.went_back.seconds").record(result.lostAt / 1000)
+        guard let (rebuild, reason) = result.rebuild else { return .done() }
         logger.warning(
             "figures are being rebuilt", metadata: ["reason": "\(reason)", "parts": "\(rebuild.first)…\(rebuild.last)"])
         return .done([.between(services: RoutingKey.figuresReplay, rebuild, causedBy: checkpoint.delivery)])

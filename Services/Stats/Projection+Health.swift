@@ -22,11 +22,8 @@ extension Projection {
     /// Adds the state of the statistics in Redis to the reply to `query.health.stats`.
     /// - Throws: if Redis is unavailable or refuses the script.
     func check(_ health: inout ServiceHealth) async throws {
-        let state = try await checkingAvailability { try await readConnection.evaluate(Scripts.state) }.elements ?? []
-        let values = state.map(\.string)
-        // The statistics are complete if a generation exists, no rebuild is pending, and no part is missing.
-        let isComplete = values.count == 5 && values[0] != nil && values[1] == nil && (values[4] ?? "0") == "0"
-        let note = isComplete ? nil : "the statistics are being rebuilt"
+        let state = try await checkingAvailability { try await readConnection.evaluate(Scripts.state) }
+        let note = try RebuildProgress(ScriptResult(state)).isRebuilding ? "the statistics are being rebuilt" : nil
         health.dependencies.append(ServiceHealth.Dependency("Redis", problem: nil, note: note))
     }
 }

@@ -10,38 +10,31 @@ extension Projection {
         let spans = [query.days.map(Span.spans) ?? [.all]] + periods.map { [.period] + Span.spans($0) }
         let filters = [query.publisher ?? "", query.destination ?? "", listsPublishers ? "1" : "0"]
         let arguments = filters + spans.joined().flatMap { [$0.kind, $0.first, $0.last] }
-        let values =
-            try await checkingAvailability { try await readConnection.evaluate(Scripts.report, arguments) }.elements
-            ?? []
-        if values.isEmpty {
+        let reply = try await checkingAvailability { try await readConnection.evaluate(Scripts.report, arguments) }
+        if reply == .null {
             throw CommandReply.failed(
                 .unavailable, "only the first \(Scripts.maxPublishers) publishers have separate statistics")
         }
+        let result = try ReportResult(ScriptResult(reply))
         var report = Report()
         report.begin(byDates: query.days != nil)
-        report.currency = (Self.currency(values.dropFirst(3).first) ?? configuredCurrency).code
-        var rest = values.dropFirst(4)
-        while let name = rest.first?.string, let statistics = rest.dropFirst().first {
-            report.add(Self.statistics(statistics), of: name)
-            rest = rest.dropFirst(2)
-        }
+        report.currency = (result.currency ?? configuredCurrency).code
+        for (name, counters) in result.destinations { report.add(counters, of: name) }
         report.sortDestinations()
         report.addUncountedReasons()
-        report.publishers = Self.publishers(values.dropFirst(2).first?.elements ?? [])
+        report.publishers = Self.publishers(in: result)
         if query.isUnfiltered {
-            report.customers = values.count > 1 ? values[1].int ?? 0 : 0
+            report.customers = result.customers
             report.preferredDestination = report.destinations.first?.destination
         }
-        report.rebuilding = values.first?.int == 1 ? true : nil
+        report.rebuilding = result.isRebuilding ? true : nil
         guard query.by != nil else { return report }
-        report.periods = periods.enumerated().map { index, days in
+        report.periods = zip(periods, result.periods).map { days, counters in
             var period = Report()
             period.from = days.lowerBound
             period.to = days.upperBound
             period.begin(byDates: true)
-            // The periods are missing if Redis has just lost all its data.
-            let position = rest.startIndex + 2 * index + 1
-            if rest.indices.contains(position) { period.add(Self.statistics(rest[position]), of: nil) }
+            period.add(counters, of: nil)
             return period
         }
         return report
@@ -49,29 +42,19 @@ extension Projection {
 
     /// The currency of the amounts in Redis; nil while the statistics are empty and no checkpoint has named it.
     func storedCurrency() async throws -> Currency? {
-        Self.currency(try await checkingAvailability { try await readConnection.evaluate(Scripts.currency) })
+        let reply = try await checkingAvailability { try await readConnection.evaluate(Scripts.currency) }
+        return reply.string.flatMap(Currency.init(_:))
     }
 
-    private static func currency(_ reply: RedisReply?) -> Currency? { reply?.string.flatMap(Currency.init(_:)) }
-
     /// The publishers that have bookings, in descending order of bookings and then by name; nil if there are none.
-    private static func publishers(_ values: [RedisReply]) -> [Report.PublisherLine]? {
+    private static func publishers(in result: ReportResult) -> [Report.PublisherLine]? {
         var lines: [Report.PublisherLine] = []
-        for index in stride(from: 0, to: values.count - 1, by: 2) {
-            let sales = statistics(values[index + 1])
-            guard let name = values[index].string, let bookings = sales["bookings"], bookings > 0 else { continue }
+        for (name, sales) in result.publishers {
+            guard let bookings = sales["bookings"], bookings > 0 else { continue }
             lines.append(Report.PublisherLine(publisher: name, bookings: bookings, collected: sales["collected"] ?? 0))
         }
         lines.sort { ($1.bookings, $0.publisher) < ($0.bookings, $1.publisher) }
         return lines.isEmpty ? nil : lines
-    }
-
-    /// Converts a flat list of counter names and values to a dictionary.
-    private static func statistics(_ reply: RedisReply) -> [String: Int] {
-        let texts = (reply.elements ?? []).compactMap(\.string)
-        var statistics: [String: Int] = [:]
-        for index in stride(from: 0, to: texts.count - 1, by: 2) { statistics[texts[index]] = Int(texts[index + 1]) }
-        return statistics
     }
 }
 

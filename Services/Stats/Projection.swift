@@ -114,8 +114,8 @@ final class Projection: Sendable {
         } while version.generation != expected
         // Counting this batch must have raised the version. Otherwise Redis has lost data.
         if version <= before {
-            version = Self.version(
-                try await evaluate(
+            version = try Version(
+                await evaluate(
                     Scripts.renew, ["\(before.generation)", "\(version.generation)", "0", "Redis went back in time"]))
         }
         latest.withLock { $0 = max($0, version) }
@@ -127,11 +127,9 @@ final class Projection: Sendable {
     ///   - checkpoint: the counts and sums of the decided bookings in PostgreSQL.
     ///   - quietPeriod: chunks that changed within this time are skipped.
     ///   - stallTimeout: a rebuild that makes no progress for this long is requested again.
-    /// - Returns: the rebuild to request, if any, and its reason; the number of missing parts; and `lostAt`. That is
-    ///   the last time (in seconds since 1970) at which PostgreSQL was found to lack counted data, or 0 for never.
     func reconcile(
         _ checkpoint: FiguresCheckpoint, quietPeriod: Duration, stallTimeout: Duration
-    ) async throws -> (rebuild: RebuildRequest?, reason: String, missing: Int, lostAt: Int) {
+    ) async throws -> CheckpointResult {
         let seen = latest.withLock { $0 }
         let numbers: [Int] = [
             seen.generation, seen.batches, checkpoint.checkpoint, Int(checkpoint.madeAt.milliseconds),
@@ -148,17 +146,11 @@ final class Projection: Sendable {
             ]
         }
         let texts = [gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? ""]
-        let values = try await evaluate(Scripts.checkpoint, numbers.map { "\($0)" } + texts + chunks.map { "\($0)" })
-        let version = Self.version(values)
-        latest.withLock { $0 = max($0, version) }
-        if values.count > 3, values[3].int == 1 { try await sweep() }
-        let missing = values.count > 2 ? values[2].int ?? 0 : 0
-        let lostAt = (values.count > 4 ? values[4].int ?? 0 : 0) / 1000
-        guard values.count > 7, let first = values[5].int, let last = values[6].int else {
-            return (nil, "", missing, lostAt)
-        }
-        let rebuild = RebuildRequest(generation: version.generation, first: first, last: last)
-        return (rebuild, values[7].string ?? "", missing, lostAt)
+        let arguments = numbers.map { "\($0)" } + texts + chunks.map { "\($0)" }
+        let result = try await CheckpointResult(evaluate(Scripts.checkpoint, arguments))
+        latest.withLock { $0 = max($0, result.version) }
+        if result.mustSweep { try await sweep() }
+        return result
     }
 
     /// Deletes the keys of earlier generations in small steps, so that Redis is never blocked for long.
@@ -166,21 +158,20 @@ final class Projection: Sendable {
         while try await checkingAvailability({ try await readConnection.evaluate(Scripts.sweep) }).int == 1 {}
     }
 
-    /// Counts messages if `generation` is the current generation. `Scripts/count.lua` describes the script's results.
+    /// Counts messages if `generation` is the current generation.
     /// - Returns: the version of the statistics after the call.
     private func count(_ messages: [DeltaSet], in generation: Int) async throws -> Version {
         let deltas = messages.flatMap(\.deltas)
         let currencies = Set(messages.compactMap(\.currency?.code)).sorted().joined(separator: " ")
         let startedAt = claim.withLock(\.startedAt)
         let caller = ["\(generation)", zone, "\(startedAt)", currencies]
-        var values = try await evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments))
-        // A sum contains a booking that was already counted, so the events must be sent individually.
-        if values.count == 3, values[2].string == "" {
-            values = try await evaluate(Scripts.count, caller + deltas.flatMap(\.arguments))
+        var result = try await CountResult(evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments)))
+        if result.refusal == .duplicate {
+            result = try await CountResult(evaluate(Scripts.count, caller + deltas.flatMap(\.arguments)))
         }
-        if values.count > 3 { throw CurrencyConflict(stored: Currency(known: values[3].string)) }
-        let version = Self.version(values)
-        guard values.count > 2 else { return version }
+        if case .currency(let stored) = result.refusal { throw CurrencyConflict(stored: Currency(known: stored)) }
+        let version = result.version
+        guard case .zone(let otherZone) = result.refusal else { return version }
         claim.withLock { claim in
             guard let refusal = claim.refusal, refusal.version == version else {
                 claim.refusal = (version, .now)
@@ -190,16 +181,11 @@ final class Projection: Sendable {
             // claim. The other replica may have been an old replica that restarted during a rollout.
             if startedAt > 0, .now - refusal.at > .seconds(60) { claim.startedAt = Int(Timestamp.now.milliseconds) }
         }
-        throw DependencyUnavailable("the report", TimeZoneConflict(values[2].string ?? "", than: zone))
+        throw DependencyUnavailable("the report", TimeZoneConflict(otherZone, than: zone))
     }
 
-    private func evaluate(_ script: RedisScript, _ arguments: [String]) async throws -> [RedisReply] {
-        try await checkingAvailability { try await writeConnection.evaluate(script, arguments) }.elements ?? []
-    }
-
-    private static func version(_ values: [RedisReply]) -> Version {
-        guard values.count > 1 else { return Version() }
-        return Version(generation: values[0].int ?? 0, batches: values[1].int ?? 0)
+    private func evaluate(_ script: RedisScript, _ arguments: [String]) async throws -> ScriptResult {
+        try await ScriptResult(checkingAvailability { try await writeConnection.evaluate(script, arguments) })
     }
 
     /// Runs a Redis call, and converts an outage to ``DependencyUnavailable``.

@@ -27,25 +27,17 @@ struct Rebuild: AsyncParsableCommand {
             }
             Output.error.line("waiting for the next checkpoint of booking-intake")
             var bar: ProgressBar?
-            while let (left, total) = try await missing(redis) {
-                if total > 0 {
-                    if bar == nil { bar = ProgressBar("Rebuilding", total: total, output: .error) }
-                    bar?.show(total - left)
+            while true {
+                let progress = try await RebuildProgress(ScriptResult(redis.evaluate(Scripts.state)))
+                guard progress.isRebuilding else { break }
+                if progress.missingParts > 0 {
+                    if bar == nil { bar = ProgressBar("Rebuilding", total: progress.totalParts, output: .error) }
+                    bar?.show(progress.totalParts - progress.missingParts)
                 }
                 try await Task.sleep(for: .milliseconds(200))
             }
             bar?.finish()
             Output.standard.line("rebuilt")
         }
-    }
-
-    /// The number of missing parts and the total number of parts. Both are 0 until the parts have been requested.
-    /// Returns nil when the rebuild is complete.
-    private func missing(_ redis: RedisConnection) async throws -> (left: Int, total: Int)? {
-        let state = try await redis.evaluate(Scripts.state).elements ?? []
-        // Progress is known only if a generation exists and its rebuild has been requested; see `Scripts.state`.
-        guard state.count == 5, state[0] != .null, state[1] == .null else { return (0, 0) }
-        guard let left = state[4].int, left > 0, let first = state[2].int, let last = state[3].int else { return nil }
-        return (left, 2 * (last - first + 1))
     }
 }

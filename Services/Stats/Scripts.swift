@@ -39,7 +39,7 @@ enum Scripts {
     /// 3. 1 to start with empty statistics, 0 to keep the incomplete statistics.
     /// 4. The reason.
     ///
-    /// Returns the current generation and its number of batches.
+    /// Returns a ``Projection/Version``.
     static let renew = script(
         """
         begin_if_empty(tonumber(ARGV[1]))
@@ -47,7 +47,7 @@ enum Scripts {
             begin(tonumber(ARGV[1]), ARGV[3] == '1')
             redis.call('HSET', C, 'wanted', ARGV[4])
         end
-        return {get('generation'), field('batches')}
+        return with_version{}
         """)
 
     /// Deletes some keys of earlier generations. Returns 1 if there may be more, else 0.
@@ -64,19 +64,23 @@ enum Scripts {
         return found[1] == '0' and 0 or 1
         """)
 
-    /// Reads the progress of a rebuild. Returns the generation, the reason for a pending full rebuild, and the first
-    /// part, last part and number of missing parts of the latest rebuild. Each may be null.
-    static let state = script("return redis.call('HMGET', C, 'generation', 'wanted', 'first', 'last', 'left')")
+    /// Reads the ``RebuildProgress``.
+    static let state = script(
+        """
+        return named{
+            is_rebuilding = is_rebuilding(), missing = field('left'), total = 2 * (field('last') - field('first') + 1)}
+        """)
 
-    /// Reads the checksums of the chunk `ARGV[1]`. Returns the chunk's counts and sums, the number of its uncancelled
-    /// bookings with candies, `candy_max_age` and `candies_since`. Every value except the number of bookings with
-    /// candies may be null.
+    /// Reads the ``CountedChunk`` with the number `ARGV[1]`.
     static let sums = script(
         """
-        local sums = redis.call(
-            'HMGET', prefix() .. 'sums:' .. ARGV[1], 'confirmed', 'rejected', 'cancelled', 'prices', 'times')
-        sums[6], sums[7], sums[8] = with_candies(ARGV[1]), get('candy_max_age'), get('candies_since')
-        return sums
+        local sums = {
+            with_candies = with_candies(ARGV[1]), candy_max_age = field('candy_max_age'),
+            candies_since = field('candies_since')}
+        for _, name in ipairs({'confirmed', 'rejected', 'cancelled', 'prices', 'times'}) do
+            sums[name] = redis.call('HGET', prefix() .. 'sums:' .. ARGV[1], name) or 0
+        end
+        return named(sums)
         """)
 
     /// Prefixes a script with constants from Swift and the functions of `control.lua`.

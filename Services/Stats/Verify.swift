@@ -55,16 +55,14 @@ struct Verify: AsyncParsableCommand {
     ) async throws -> (pair: Comparison.Pair, lastBooking: Int, nextChunk: Int?) {
         let reply = try await client.ask(
             RoutingKey.querySettled, SettledQuery(chunk: chunk), as: SettledAnswer.self, timeout: .seconds(10))
-        guard case .answered(let settled) = reply else { throw ClientError.unreadable("no counts and sums") }
-        let stored = try await redis.evaluate(Scripts.sums, ["\(chunk)"])
-        let sums = (stored.elements ?? []).map { $0.int ?? 0 } + Array(repeating: 0, count: 8)
-        let counted = SettledChunk(
-            chunk: chunk, confirmed: sums[0], rejected: sums[1], cancelled: sums[2], prices: sums[3], times: sums[4])
-        let isComparable = (settled.settled.confirmedFrom?.milliseconds ?? 0) >= Int64(sums[7])
+        guard case .answered(let stored) = reply else { throw ClientError.unreadable("no counts and sums") }
+        let counted = try await CountedChunk(chunk, ScriptResult(redis.evaluate(Scripts.sums, ["\(chunk)"])))
+        let hasOneAgeLimit = (stored.settled.confirmedFrom?.milliseconds ?? 0) >= counted.candiesSince
         let pair = Comparison.Pair(
-            settled: settled.settled, counted: counted,
-            children: isComparable ? settled.settled.passengers(youngerThan: sums[6]) : 0, withCandies: sums[5])
-        return (pair, settled.lastBooking, settled.nextChunk)
+            settled: stored.settled, counted: counted.sums,
+            children: hasOneAgeLimit ? stored.settled.passengers(youngerThan: counted.candyMaxAge) : 0,
+            withCandies: counted.withCandies)
+        return (pair, stored.lastBooking, stored.nextChunk)
     }
 }
 

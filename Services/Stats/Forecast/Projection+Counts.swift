@@ -63,14 +63,15 @@ extension Projection {
         let reply = try await checkingAvailability {
             try await readConnection.evaluate(Scripts.recent, [destination ?? "", today.description])
         }
-        let values = reply.elements ?? []
-        guard values.count == 6 else { return DailyCounts() }
+        let result = try ScriptResult(reply)
         var counts = DailyCounts()
-        counts.isRebuilding = values[0].int == 1
-        let sums = values[2...].map { Double($0.int ?? 0) }
-        counts.recent = .init(bookings: sums[0], collected: sums[1], candies: sums[2], candyCost: sums[3])
+        counts.isRebuilding = try result.bool("is_rebuilding")
+        counts.recent = try DailyCounts.Recent(
+            bookings: Double(result.int("bookings")), collected: Double(result.int("collected")),
+            candies: Double(result.int("candies")), candyCost: Double(result.int("candy_cost")))
         // Requests for destinations that are not registered count under an empty name.
-        let names = destination.map { [$0] } ?? (values[1].elements ?? []).compactMap(\.string).filter { !$0.isEmpty }
+        let names =
+            try destination.map { [$0] } ?? result.list("destinations").compactMap(\.string).filter { !$0.isEmpty }
         var rest = names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }[...]
         let first = today.advanced(by: -Demand.maxHistoryDays)
         while !rest.isEmpty {
@@ -79,8 +80,9 @@ extension Projection {
             let reply = try await checkingAvailability {
                 try await readConnection.evaluate(Scripts.counts, ["\(first.year)", "\(today.year)"] + batch)
             }
-            for (name, years) in zip(batch, reply.elements ?? []) {
-                let history = Self.history(years.elements ?? [], first, before: today)
+            let years = try ScriptResult(reply)
+            for name in batch {
+                let history = Self.history(try years.list(name), first, before: today)
                 if destination != nil || !history.isEmpty { counts.histories.append((name, history)) }
             }
         }

@@ -10,15 +10,16 @@
 -- Then nine for each chunk: its number, three counts, two sums, its latest change, the number of passengers below the
 -- age limit, and the time of the first of their confirmations.
 --
--- Returns the generation, its batches, the number of missing parts, whether there are keys to sweep, and 'lost_at'. If
--- a rebuild must be requested, its first part, last part and reason follow.
+-- Returns a CheckpointResult.
 begin_if_empty(tonumber(ARGV[1]))
 local generation, batches, number, made_at = tonumber(ARGV[1]), tonumber(ARGV[2]), tonumber(ARGV[3]), ARGV[4]
 local last, waiting, quiet, stall_timeout = tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7]), tonumber(ARGV[8])
 local max_age, knows_candies = ARGV[9], ARGV[9] ~= '-1'
 local last_part = math.floor(last / PART_SIZE)
-local function reply(...)
-    return {get('generation'), field('batches'), field('left'), get('sweep') and 1 or 0, field('lost_at'), ...}
+local function reply(from, to, why)
+    return with_version{
+        missing = field('left'), must_sweep = get('sweep') and 1 or 0, lost_at = field('lost_at'),
+        rebuild = from and named{first = from, last = to, reason = why} or false}
 end
 local function want(why, from_nothing)
     begin(generation, from_nothing)
@@ -59,6 +60,15 @@ local function has_lost_booking()
     return false
 end
 
+-- Whether Redis has had more than an unchanged chunk for some time. A delayed checkpoint also shows a surplus, but the
+-- next checkpoint then has a later change.
+local function has_lasting_surplus(key, changed_at)
+    local of, since = unpack(redis.call('HMGET', key, 'surplus_of', 'surplus_at'))
+    if tonumber(of or -1) == changed_at then return math.abs(now() - since) >= quiet end
+    redis.call('HSET', key, 'surplus_of', whole(changed_at), 'surplus_at', now())
+    return false
+end
+
 local is_behind = field('generation') < generation
     or field('generation') == generation and field('batches') < batches
 -- Both time and number must be older, since the clock may have been set back.
@@ -82,6 +92,10 @@ if ARGV[12] ~= '' and not is_older then
     if stored and stored ~= ARGV[12] then want('the amounts in Redis were in ' .. stored, true) end
     redis.call('HSET', C, 'currency', ARGV[12])
 end
+-- After an outage, events get the same time to arrive as after a change. A second long pause in a row is no outage,
+-- because a slow installation must still be audited.
+local follows_outage = get('made_at') ~= get('backlog_at') and math.abs(made_at - field('made_at')) > 2 * quiet
+if follows_outage or waiting > 1000 then redis.call('HSET', C, 'backlog_at', made_at) end
 if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at) end
 if knows_candies and get('candy_max_age') ~= max_age then
     redis.call('HSET', C, 'candies_since', get('candy_max_age') and made_at or 0, 'candy_max_age', max_age)
@@ -112,14 +126,16 @@ end
 for i = 13, #ARGV, 9 do
     local chunk, changed_at, children, confirmed_from =
         tonumber(ARGV[i]), tonumber(ARGV[i + 6]), tonumber(ARGV[i + 7]), tonumber(ARGV[i + 8])
-    local sums = redis.call('HMGET', prefix() .. 'sums:' .. chunk,
-        'confirmed', 'rejected', 'cancelled', 'prices', 'times')
-    local differs = false
+    local key = prefix() .. 'sums:' .. chunk
+    local sums = redis.call('HMGET', key, 'confirmed', 'rejected', 'cancelled', 'prices', 'times')
+    local differs, has_surplus = false, false
+    for j = 1, 3 do has_surplus = has_surplus or tonumber(sums[j] or 0) > tonumber(ARGV[i + j]) end
     for j = 1, 5 do differs = differs or tonumber(sums[j] or 0) ~= tonumber(ARGV[i + j]) end
     if knows_candies and confirmed_from >= field('candies_since') then
         differs = differs or with_candies(chunk) < children
     end
-    if differs and changed_at + quiet <= tonumber(made_at) and waiting <= 1000 then
+    local is_quiet = changed_at + quiet <= tonumber(made_at) and math.abs(made_at - field('backlog_at')) >= quiet
+    if differs and is_quiet and (not has_surplus or has_lasting_surplus(key, changed_at)) then
         local from = chunk * PARTS_OF_CHUNK
         local to = math.min(from + PARTS_OF_CHUNK - 1, last_part)
         local was_rebuilt = field('asked_at') >= changed_at + stall_timeout

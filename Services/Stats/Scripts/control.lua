@@ -24,12 +24,14 @@
 --   moved_at, tries  when its last part arrived, and how often it was requested again
 --   lost_at          when a checkpoint last showed that PostgreSQL lacks something that was counted
 --   went_back_at     the latest loss that booking-intake has reported in a checkpoint
+--   backlog_at       the time of the latest checkpoint that followed an outage or showed a backlog of events
 --   sweep            the SCAN cursor for deleting the keys of earlier generations; absent if there are none
 --
 -- All other keys have the prefix 'stats:BASE:', where BASE is the field 'base':
 --   seen:KIND:CHUNK  one bit per booking number and kind of event, 32,768 per key. Booking numbers are nearly dense
 --                    between their gaps, so deduplication costs one bit per event instead of a key.
---   sums:CHUNK       the counts and checksums of these bookings, as in Swift's SettledChunk
+--   sums:CHUNK       the counts and checksums of these bookings, as in Swift's SettledChunk. 'surplus_at' is when the
+--                    counts first exceeded those of a checkpoint, whose chunk had last changed at 'surplus_of'.
 --   chunks           the chunks that have such sums, sorted
 --   of:DESTINATION, day:DAY:DESTINATION, month:MONTH:DESTINATION
 --                    hashes with the counters for all time, a day and a month. 'rejected:REASON' counts those of
@@ -58,6 +60,24 @@ local function whole(number) return string.format('%.0f', number) end
 local function get(name) return redis.call('HGET', C, name) end
 local function field(name) return tonumber(get(name) or 0) end
 local function prefix() return 'stats:' .. (get('base') or '') .. ':' end
+
+local function is_rebuilding() return (not get('base') or get('wanted') or field('left') > 0) and 1 or 0 end
+
+-- Converts a table to a list of names and values, which Swift reads as a ScriptResult. false becomes null.
+local function named(values)
+    local list = {}
+    for name, value in pairs(values) do
+        local n = #list
+        list[n + 1], list[n + 2] = name, value
+    end
+    return list
+end
+
+-- Like 'named', and adds the version of the statistics.
+local function with_version(values)
+    values.generation, values.batches = get('generation'), field('batches')
+    return named(values)
+end
 
 -- The currency of the amounts; false while no amount is counted and no checkpoint has named it.
 local function currency()

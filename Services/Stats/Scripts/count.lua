@@ -2,11 +2,7 @@
 -- currencies that the events name, separated by spaces; then DELTA_WIDTH arguments for each event or group of
 -- confirmations (Delta in Swift).
 --
--- Returns the current generation and the number of batches counted so far. Nothing was counted in these cases:
---   - The generation is not the expected one.
---   - A third value names a zone. A caller that started later has set it, and this caller must stop counting.
---   - A third value is empty. A group has a booking that was seen before, so the caller must send the events ungrouped.
---   - A fourth value names the currency of the statistics. The caller must leave out the events in other currencies.
+-- Returns a CountResult. Nothing is counted if the generation is not the expected one.
 -- The statistics start from nothing if the caller is the first with another time zone, or if something that a
 -- cancellation must subtract is missing.
 --
@@ -17,7 +13,7 @@ begin_if_empty(tonumber(ARGV[1]))
 local zone = get('zone')
 if zone ~= ARGV[2] then
     if zone and tonumber(ARGV[3]) <= field('zone_since') then
-        return {get('generation'), field('batches'), zone}
+        return with_version{refusal = 'zone', zone = zone}
     end
     redis.call('HSET', C, 'zone', ARGV[2], 'zone_since', ARGV[3])
     if zone then
@@ -27,12 +23,12 @@ if zone ~= ARGV[2] then
         redis.call('HSET', C, 'wanted', why)
     end
 end
-if field('generation') ~= tonumber(ARGV[1]) then return {get('generation'), field('batches')} end
+if field('generation') ~= tonumber(ARGV[1]) then return with_version{refusal = false} end
 -- Rejections name no currency, and must not make new statistics look like those of an earlier release.
 if not currency() and #ARGV > 4 then redis.call('HSET', C, 'currency', '') end
 if ARGV[4] ~= '' then
     local stored = currency() or ARGV[4]:match('^[^ ]*')
-    if stored ~= ARGV[4] then return {get('generation'), field('batches'), '', stored} end
+    if stored ~= ARGV[4] then return with_version{refusal = 'currency', currency = stored} end
     if get('currency') ~= stored then redis.call('HSET', C, 'currency', stored) end
 end
 local p = prefix()
@@ -70,7 +66,7 @@ end
 local function are_several(places) return places:find(' ', 1, true) end
 for i = 5, #ARGV, DELTA_WIDTH do
     local chunk, places = ARGV[i + 1], ARGV[i + 6]
-    if are_several(places) and is_known(chunk, places) then return {get('generation'), field('batches'), ''} end
+    if are_several(places) and is_known(chunk, places) then return with_version{refusal = 'duplicate'} end
 end
 -- The number of a booking's publisher; 0 for none. It is stored with the booking's first event, since candies and
 -- events of earlier versions don't name the publisher. So a cancellation is subtracted from the same statistics that
@@ -223,7 +219,7 @@ end
 if is_damaged then
     begin(tonumber(ARGV[1]), true)
     redis.call('HSET', C, 'wanted', 'candies are missing in Redis')
-    return {get('generation'), field('batches')}
+    return with_version{refusal = false}
 end
 for chunk, kinds in pairs(sums) do
     redis.call('ZADD', p .. 'chunks', chunk, chunk)
@@ -234,4 +230,5 @@ for publisher, days in pairs(changes) do
         for destination, statistics in pairs(destinations) do write(publisher, day, destination, statistics) end
     end
 end
-return {get('generation'), redis.call('HINCRBY', C, 'batches', 1)}
+redis.call('HINCRBY', C, 'batches', 1)
+return with_version{refusal = false}

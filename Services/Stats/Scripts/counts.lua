@@ -19,6 +19,6 @@ for i = 3, #ARGV do
         end
         years[#years + 1] = table.concat(months, ' ')
     end
-    reply[#reply + 1] = years
+    reply[ARGV[i]] = years
 end
-return reply
+return named(reply)

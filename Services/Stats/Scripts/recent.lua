@@ -1,8 +1,6 @@
 -- Adds up the latest 28 days with bookings before a day. ARGV: the destination (or empty), and the day.
 --
--- Returns 1 if a rebuild is running, else 0; the names of all destinations; and the totals of bookings, prices, candies
--- and candy costs.
-if not get('base') then return {1, {}, 0, 0, 0, 0} end
+-- Returns these totals, whether a rebuild is running, and the names of all destinations.
 local p, days, sums = prefix(), 0, {0, 0, 0, 0}
 for _, day in ipairs(redis.call('ZREVRANGEBYLEX', p .. 'days', '(' .. ARGV[2], '-')) do
     local key = ARGV[1] == '' and 'all:' .. day or 'day:' .. day .. ':' .. ARGV[1]
@@ -13,5 +11,6 @@ for _, day in ipairs(redis.call('ZREVRANGEBYLEX', p .. 'days', '(' .. ARGV[2], '
     end
     if days == 28 then break end
 end
-local rebuilding = (get('wanted') or field('left') > 0) and 1 or 0
-return {rebuilding, redis.call('SMEMBERS', p .. 'destinations'), whole(sums[1]), whole(sums[2]), whole(sums[3]), whole(sums[4])}
+return named{
+    is_rebuilding = is_rebuilding(), destinations = redis.call('SMEMBERS', p .. 'destinations'),
+    bookings = whole(sums[1]), collected = whole(sums[2]), candies = whole(sums[3]), candy_cost = whole(sums[4])}

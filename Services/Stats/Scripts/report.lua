@@ -2,20 +2,12 @@
 -- 0; then spans of three arguments each. A span is 'days' or 'months' with the first and the last one, or 'all'. The
 -- spans of the whole report come first. The spans of each period follow, introduced by the span 'period'.
 --
--- Returns an empty list for a publisher beyond MAX_PUBLISHERS, whose bookings were not counted separately. Otherwise:
---   - 1 if a rebuild is running, else 0; and the number of customers;
---   - a list with each publisher's name, and a list of its counters 'bookings' and 'collected';
---   - the currency, or an empty text if it is not known yet;
---   - for each destination its name, and a list of its counters' names and values;
---   - for each period an empty list, and such a list of counters.
-local control = redis.call('HMGET', 'stats:control', 'base', 'wanted', 'left')
-if not control[1] then return {1, '0', {}} end
-local rebuilding = (control[2] or tonumber(control[3] or 0) > 0) and 1 or 0
-local p = 'stats:' .. control[1] .. ':'
+-- Returns a ReportResult, or null for a publisher beyond MAX_PUBLISHERS, whose bookings were not counted separately.
+local p = prefix()
 local customers = redis.call('GET', p .. 'customers') or '0'
 if ARGV[1] ~= '' then
     local number = redis.call('HGET', p .. 'publishers', ARGV[1])
-    if not number and redis.call('HLEN', p .. 'publishers') >= MAX_PUBLISHERS then return {} end
+    if not number and redis.call('HLEN', p .. 'publishers') >= MAX_PUBLISHERS then return false end
     p = p .. 'by:' .. (number or 0) .. ':'
 end
 local only = ARGV[2]
@@ -42,13 +34,10 @@ local function list(sums)
     end
     return statistics
 end
-local destinations, order, periods = {}, {}, {}
+local destinations, periods = {}, {}
 local function add_destinations(names, prefix)
     for _, name in ipairs(only ~= '' and {only} or redis.call('SMEMBERS', p .. names)) do
-        if not destinations[name] then
-            destinations[name] = {}
-            order[#order + 1] = name
-        end
+        destinations[name] = destinations[name] or {}
         add(destinations[name], prefix .. name)
     end
 end
@@ -93,13 +82,8 @@ elseif ARGV[3] == '1' then
         publishers[i], publishers[i + 1] = numbers[i], sales(p .. 'by:' .. numbers[i + 1] .. ':')
     end
 end
-local reply = {rebuilding, customers, publishers, currency() or ''}
-for _, name in ipairs(order) do
-    reply[#reply + 1] = name
-    reply[#reply + 1] = list(destinations[name])
-end
-for _, sums in ipairs(periods) do
-    reply[#reply + 1] = {}
-    reply[#reply + 1] = list(sums)
-end
-return reply
+for name, sums in pairs(destinations) do destinations[name] = list(sums) end
+for i, sums in ipairs(periods) do periods[i] = list(sums) end
+return named{
+    is_rebuilding = is_rebuilding(), customers = customers, currency = currency(), publishers = publishers,
+    destinations = named(destinations), periods = periods}

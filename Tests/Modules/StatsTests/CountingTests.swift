@@ -80,6 +80,25 @@ struct CountingTests {
         #expect(try await stats.checkpoint(4, bookings) == nil)
     }
 
+    @Test("ask for no rebuild if events and checkpoints overtake each other after an outage")
+    func outage() async throws {
+        let stats = try await StatsHarness()
+        let bookings = (1...3).map { BookingOutcome.sample($0) }
+        #expect(try await stats.checkpoint(1, []) == nil)
+        try await stats.count(bookings.prefix(2).map(SampleMessage.init))
+        #expect(try await stats.checkpoint(2, Array(bookings.prefix(2))) == nil)
+        #expect(try await stats.checkpoint(3, Array(bookings.prefix(1))) == nil, "a delayed checkpoint")
+        #expect(try await stats.checkpoint(7, bookings) == nil, "the event may still be queued")
+        #expect(try await stats.checkpoint(8, bookings) != nil, "the event is lost")
+    }
+
+    @Test("take a missing value in a script's result as an error")
+    func missingValue() throws {
+        let result = try ScriptResult(.array([.text("generation"), .text("7")]))
+        #expect(try result.int("generation") == 7)
+        #expect(throws: ScriptResult.Malformed.self) { try Projection.Version(result) }
+    }
+
     @Test("rebuild everything after Redis was emptied, say so meanwhile, and ignore the parts of an earlier rebuild")
     func emptied() async throws {
         let stats = try await StatsHarness()

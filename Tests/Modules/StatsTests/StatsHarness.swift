@@ -47,7 +47,7 @@ struct StatsHarness {
             times: bookings.map { Int($0.occurredAt.milliseconds) % SettledChunk.divisor }.reduce(0, +),
             changedAt: latest)
         var checkpoint = FiguresCheckpoint(
-            checkpoint: number, madeAt: latest.advanced(bySeconds: 3_600 + number),
+            checkpoint: number, madeAt: latest.advanced(bySeconds: 3_600 + 10 * number),
             lastBooking: bookings.map(\.bookingNumber).max() ?? 0, eventsWaiting: 0, chunks: [chunk])
         checkpoint.gaps = gaps
         checkpoint.currency = currency
