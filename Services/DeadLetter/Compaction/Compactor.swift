@@ -23,6 +23,8 @@ actor Compactor {
     private var sealedSince: ContinuousClock.Instant?
     /// The generation whose predecessors have been deleted.
     private var cleared: LogGeneration?
+    /// The registry lists every former stream, so this process skips the streams that it has already deleted.
+    private var deletedStreams: Set<String> = []
 
     init(_ api: LetterAPI, retentionDays: Int) {
         log = api.log
@@ -89,7 +91,7 @@ actor Compactor {
         let new = try GenerationRegistry.add(after: state.generation.queue, on: connection) { generation in
             generation.base = end
             do { try state.copy(Array(state.letters.indices), from: broker, to: generation, on: connection) } catch {
-                try? delete([generation.stream])
+                try? delete(generation.stream)
                 throw error
             }
             CrashPoints.pass("copied:letters")
@@ -103,17 +105,32 @@ actor Compactor {
     private func deleteObsolete() throws {
         let broker = service.settings.broker
         let registry = try StoreConnection.with(broker, GenerationRegistry.init)
-        if let generation = registry.orphaned, try Migration.status(of: generation.stream, at: broker) != nil {
-            let copy = try Migration(old: broker, new: broker).copy(generation, because: "the broker was upgraded")
-            service.logger.notice(
-                "recovered letters from before the broker's upgrade", metadata: ["letters": "\(copy.copied)"])
+        var failures: [(stream: String, error: any Error)] = []
+        for stream in registry.obsoleteStreams where !deletedStreams.contains(stream) {
+            do {
+                if let orphaned = registry.orphaned, orphaned.stream == stream { try recover(orphaned) }
+                try delete(stream)
+                deletedStreams.insert(stream)
+            } catch {
+                failures.append((stream, error))
+            }
         }
-        try delete(registry.obsoleteStreams)
+        let streams = failures.prefix(10).map(\.stream).joined(separator: ", ")
+        service.health.warn(
+            ServiceHealth.Problem.obsoleteStreams, failures.first.map { "cannot delete \(streams): \($0.error)" })
+        if let failure = failures.first { throw failure.error }
     }
 
-    private nonisolated func delete(_ streams: [String]) throws {
-        try StoreConnection.with(service.settings.broker) { connection in
-            for stream in streams { try connection.use { try $0.deleteQueue(stream, channel: $1) } }
-        }
+    private func recover(_ generation: LogGeneration) throws {
+        let broker = service.settings.broker
+        guard try Migration.status(of: generation.stream, at: broker) != nil else { return }
+        let copy = try Migration(old: broker, new: broker).copy(generation, because: "the broker was upgraded")
+        service.logger.notice(
+            "recovered letters from before the broker's upgrade", metadata: ["letters": "\(copy.copied)"])
+    }
+
+    /// Uses a new connection, because a refusal closes the channel.
+    private nonisolated func delete(_ stream: String) throws {
+        try StoreConnection.with(service.settings.broker) { try $0.use { try $0.deleteQueue(stream, channel: $1) } }
     }
 }

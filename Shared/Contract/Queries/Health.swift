@@ -123,6 +123,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
 
         /// The ending of `part` in a warning about a login, as in `Redis login`.
         package static let loginSuffix = " login"
+        /// The part of the warning about former streams of dead letters that cannot be deleted.
+        package static let obsoleteStreams = "obsolete streams"
 
         package init(_ part: String, error: String) {
             self.part = part

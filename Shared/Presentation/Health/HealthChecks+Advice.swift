@@ -44,6 +44,12 @@ extension HealthChecks {
                 "corrija la contraseña o el certificado, y solo después reinicie el servicio; "
                     + "vea `docs/operating/servers.md`")
         }
+        if warning.part == ServiceHealth.Problem.obsoleteStreams {
+            return localized(
+                "start all RabbitMQ nodes; if the stream remains, run `rabbitmqctl delete_queue --vhost VHOST STREAM`",
+                "inicie todos los nodos de RabbitMQ; si el stream sigue, ejecute "
+                    + "`rabbitmqctl delete_queue --vhost VHOST STREAM`")
+        }
         return advice(for: warning.error)
             ?? localized(
                 "`docs/operating/servers.md` lists the requirements",

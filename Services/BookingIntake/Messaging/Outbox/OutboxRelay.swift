@@ -20,8 +20,7 @@ struct OutboxRelay: Sendable {
 
     /// Publishes the overdue entries once. ``Sweeper`` calls this on each run.
     func runOnce(_ broker: any BackgroundBroker) async throws {
-        try await publishChanges(broker)
-        try await publishOutcomes(broker)
+        try await runIndependently({ try await publishChanges(broker) }, { try await publishOutcomes(broker) })
     }
 
     private func publishChanges(_ broker: any BackgroundBroker) async throws {

@@ -26,14 +26,14 @@ actor Sweeper {
     }
 
     func runOnce(_ broker: any BackgroundBroker) async throws {
-        try await OutboxRelay(store: store, minAge: timeout, logger: store.logger).runOnce(broker)
-        // Bookings that wait behind a backlog are not stuck.
-        guard await broker.isIdle(QueueName.accepted), await broker.isIdle(QueueName.prices) else { return }
-        lowest = try await store.lowestPending(from: lowest)
-        try await republish(broker)
+        let relay = OutboxRelay(store: store, minAge: timeout, logger: store.logger)
+        try await runIndependently({ try await relay.runOnce(broker) }, { try await self.republish(broker) })
     }
 
     private func republish(_ broker: any BackgroundBroker) async throws {
+        // Bookings that wait behind a backlog are not stuck.
+        guard await broker.isIdle(QueueName.accepted), await broker.isIdle(QueueName.prices) else { return }
+        lowest = try await store.lowestPending(from: lowest)
         let gauge = Gauge(label: "caramelo.stuck_bookings")
         var numbers: Set<Int> = []
         var page = try await store.stuck(from: lowest, olderThan: timeout)

@@ -75,11 +75,13 @@ extension BookingStore {
     func buildIndexes(url: String, files: TLSFiles) async {
         let connection = PostgresConnection(
             url: url, applicationName: "booking-intake index", files: files, statementTimeout: .seconds(86_400))
-        for index in BackgroundIndex.all {
-            await BackgroundJob(index.title, retryDelay: .seconds(60)) {
-                if try await !isBuilt(index) { try await index.build(on: connection) }
-                return .never
-            }.run(logger: logger)
+        var missing = BackgroundIndex.all.map { (index: $0, work: BackgroundWork($0.title, logger: logger)) }[...]
+        while !Task.isCancelled, let (index, work) = missing.popFirst() {
+            let exists = await work.attempt { if try await !isBuilt(index) { try await index.build(on: connection) } }
+            if exists { continue }
+            // The other indexes go first, in case this build keeps failing.
+            missing.append((index, work))
+            try? await Task.sleep(for: .seconds(60))
         }
         await connection.close()
     }

@@ -1,9 +1,19 @@
 import CarameloPostgres
+import CarameloRuntime
 
 extension BookingStore {
     /// Deletes the rows whose retention has ended: reply addresses after a day, the deduplication keys of commands
     /// after 30 days, and the expired rows of erasures, refused events and holds.
     func deleteExpiredRows() async throws {
+        try await runIndependently(
+            deleteExpiredReplyAddresses,
+            { try await self.run("DELETE FROM group_askers WHERE asked_at < now() - interval '1 day'") },
+            { try await self.run("DELETE FROM commands WHERE at < now() - interval '30 days'") },
+            { try await self.run("DELETE FROM repeatable_commands WHERE at < now() - interval '30 days'") },
+            deleteExpiredErasures, deleteExpiredRefusals, deleteExpiredHolds)
+    }
+
+    private func deleteExpiredReplyAddresses() async throws {
         // A single statement could time out, so the rows are deleted in chunks, starting with the oldest bookings.
         let deleteChunk: PostgresStatement = """
             WITH gone AS (
@@ -13,12 +23,5 @@ extension BookingStore {
             SELECT count(*) AS deleted FROM gone
             """
         while try await run(deleteChunk)[0].int("deleted") > 0 {}
-        try await run("DELETE FROM group_askers WHERE asked_at < now() - interval '1 day'")
-        for table: PostgresStatement in ["commands", "repeatable_commands"] {
-            try await run("DELETE FROM \(table) WHERE at < now() - interval '30 days'")
-        }
-        try await deleteExpiredErasures()
-        try await deleteExpiredRefusals()
-        try await deleteExpiredHolds()
     }
 }
