@@ -11,9 +11,15 @@
 #   SMTP_URL='smtp://mail:1025?starttls=never' docker compose --profile mail up --wait   # mails: http://127.0.0.1:8025
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
+# By default, Docker never rotates logs, which share their disk with the servers' data.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 x-service: &service
   image: ${CARAMELO_IMAGE:-caramelo:1.1.0}
   restart: unless-stopped
+  logging: *logging
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -49,9 +55,12 @@ services:
     # Also for the health check. As root it could write .erlang.cookie first, which the broker then can't read.
     user: rabbitmq
     restart: unless-stopped
+    logging: *logging
     environment:
-      # RabbitMQ 4 drops a message after 20 deliveries by default.
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
+      # RabbitMQ 4 drops a message after 20 deliveries by default. Its default disk limit is too low to flush its log.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: >-
+        -rabbit disk_free_limit 1000000000
+        -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
     ports: ["127.0.0.1:${AMQP_PORT:-5672}:5672", "127.0.0.1:${ADMIN_PORT:-15672}:15672"]
     volumes: ["rabbitmq:/var/lib/rabbitmq", *check-volume, "./helm/caramelo/files:/caramelo:ro"]
     hostname: rabbitmq # part of the node's name, on which the place of its data depends
@@ -69,6 +78,7 @@ services:
     entrypoint: [sh, /check-volume.sh, postgresql, /var/lib/postgresql/data, POSTGRES_IMAGE, docker-entrypoint.sh]
     command: [postgres]
     restart: unless-stopped
+    logging: *logging
     environment:
       POSTGRES_DB: bookings
       POSTGRES_HOST_AUTH_METHOD: trust
@@ -88,6 +98,7 @@ services:
     entrypoint: [sh, /check-volume.sh, redis, /data, REDIS_IMAGE, docker-entrypoint.sh]
     command: ["redis-server", "--appendonly", "yes", "--appendfsync", "always", "--maxmemory-policy", "noeviction"]
     restart: unless-stopped
+    logging: *logging
     ports: ["127.0.0.1:${REDIS_PORT:-6379}:6379"]
     volumes: ["redis:/data", *check-volume]
     healthcheck:
@@ -141,6 +152,7 @@ services:
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-Caramelo <bookings@example.com>}
       MAIL_CONTACT: ${MAIL_CONTACT:-}
+      MAIL_TEST_BOOKINGS: ${MAIL_TEST_BOOKINGS:-0}
       MAIL_FOOTER: ${MAIL_FOOTER:-}
       MAIL_FOOTER_ES: ${MAIL_FOOTER_ES:-}
       MAIL_FOOTER_EN: ${MAIL_FOOTER_EN:-}
@@ -188,11 +200,13 @@ services:
     configs: [{source: prometheus, target: /etc/prometheus/prometheus.yml}]
     volumes: ["prometheus:/prometheus", "./helm/caramelo/files/alerts.yaml:/etc/prometheus/alerts.yaml:ro"]
     restart: unless-stopped
+    logging: *logging
   alertmanager:
     profiles: [observability]
     image: ${ALERTMANAGER_IMAGE:-prom/alertmanager:v0.27.0}
     ports: ["127.0.0.1:9093:9093"]
     restart: unless-stopped
+    logging: *logging
   grafana:
     profiles: [observability]
     image: ${GRAFANA_IMAGE:-grafana/grafana-oss:11.4.0}
@@ -206,16 +220,19 @@ services:
       - {source: dashboards, target: /etc/grafana/provisioning/dashboards/caramelo.yaml}
     volumes: ["./helm/caramelo/files/dashboards:/var/lib/grafana/dashboards:ro"]
     restart: unless-stopped
+    logging: *logging
   jaeger: # collects and shows traces
     profiles: [observability]
     image: ${JAEGER_IMAGE:-jaegertracing/all-in-one:1.62.0}
     ports: ["127.0.0.1:16686:16686"]
     restart: unless-stopped
+    logging: *logging
   mail: # accepts all mails, shows them, and delivers none
     profiles: [mail]
     image: ${MAIL_IMAGE:-axllent/mailpit:v1.21}
     ports: ["127.0.0.1:8025:8025"]
     restart: unless-stopped
+    logging: *logging
 
 configs:
   prometheus:

@@ -17,14 +17,14 @@ write_node_files() {
     mkdir -p "$1/log"
     : >"$1/rabbitmq-env.conf"
     echo '[rabbitmq_management].' >"$1/enabled_plugins"
-    cat "$parts/../../../Shared/Broker/rabbitmq.conf" - >"$1/rabbitmq.conf"
+    # A private broker may keep its data in a small RAM disk.
+    sed '/^disk_free_limit/s/=.*/= 50MB/' "$parts/../../../Shared/Broker/rabbitmq.conf" - >"$1/rabbitmq.conf"
     local installed=("${CARAMELO_SERVERS_ROOT:-}"/usr/lib/rabbitmq/lib/rabbitmq_server-[0-9]*)
     if [[ -d ${installed[-1]} ]] && printf '%s\n' 4.3 "${installed[-1]##*server-}" | sort --version-sort --check=quiet; then
         cat "$parts/../../../Shared/Broker/rabbitmq-4.3.conf" >>"$1/rabbitmq.conf"
     fi
     cat >>"$1/rabbitmq.conf" <<END
 loopback_users = none
-disk_free_limit.absolute = 50MB
 collect_statistics_interval = 2000
 END
     if [[ -n ${CARAMELO_BROKER_METRICS_PORT:-} ]]; then

@@ -76,6 +76,13 @@ capabilities: {drop: [ALL]}
 {{ .Values.bundledSecret | default (printf "%s-bundled" (include "caramelo.fullname" .)) }}
 {{- end }}
 
+{{/* The free bytes at which the broker blocks publishers, for a volume such as 4Gi: 1 GB, or half of a small volume. */}}
+{{- define "caramelo.diskFreeLimit" -}}
+{{- $unit := regexFind "[kKMGTP]i?$" (toString .) }}
+{{- $factor := get (dict "" 1 "K" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15) (trimSuffix "i" $unit | upper) }}
+{{- mulf (toString . | trimSuffix $unit) $factor 0.5 | minf 1e9 | int64 }}
+{{- end }}
+
 {{/* Where a container finds the files of TLS: for its volumeMounts. */}}
 {{- define "caramelo.tlsMounts" -}}
 {{- if .Values.caSecret }}

@@ -125,6 +125,7 @@ spec:
             - name: RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS
               value: >-
                 -rabbit total_memory_available_override_value $(MEMORY)
+                -rabbit disk_free_limit {{ include "caramelo.diskFreeLimit" $values.storage }}
                 -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
             {{- else if eq $server "postgresql" }}
             - {name: POSTGRES_USER, value: bookings}
