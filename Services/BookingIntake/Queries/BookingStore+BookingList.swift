@@ -7,8 +7,8 @@ extension BookingStore {
     /// The maximum number of entries on a page of bookings, flights, passengers or destinations.
     static let maxPageSize = 300
     /// The maximum range of booking numbers that is scanned for one page, because only a few of very many bookings may
-    /// match the filter.
-    private static let maxScan = 100_000
+    /// match the filter. Flight searches wait behind such a page.
+    private static let maxScan = 10_000
     /// A margin in seconds for the search by date. Booking numbers increase with time, except among concurrent
     /// transactions, and no transaction takes this long.
     private static let maxSkew = 600

@@ -77,7 +77,7 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
     public let lastBooking: Int
     /// The number of events that waited for stats or for candy-accounting, whichever is greater.
     public let eventsWaiting: Int
-    /// The newest chunk, and one older chunk that is chosen round-robin.
+    /// The newest chunk unless it has just changed, and sometimes an older chunk.
     public let chunks: [SettledChunk]
     /// The age below which passengers get candies; nil until candy-accounting has forwarded the checkpoint.
     public var candyMaxAge: Int?

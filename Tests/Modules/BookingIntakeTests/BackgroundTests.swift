@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloPostgres
 import CarameloRuntime
 import CarameloSupport
 import Testing
@@ -118,12 +119,19 @@ struct BackgroundTests {
                 store: intake.store, interval: .seconds(3_600))
             let behind = RecordingBroker(backlogs: [QueueName.checkpoints: 1])
             let idle = RecordingBroker()
-            try await publisher.runOnce(behind)
-            try await intake.execute("UPDATE checkpoints SET made_at = now() - interval '2 hours'")
+            let makeDue: PostgresStatement = "UPDATE checkpoints SET made_at = now() - interval '2 hours'"
+            for broker in [behind, idle] {
+                try await intake.store.run(makeDue)
+                try await publisher.runOnce(broker)
+            }
+            try await intake.store.run(makeDue)
+            try await intake.execute("UPDATE bookings SET accepted_at = '2020-01-01', settled_at = '2020-01-01'")
             for _ in 1...2 { try await publisher.runOnce(idle) }
             #expect(behind.messages.isEmpty)
             let checkpoints = try idle.messages.bodies(RoutingKey.figuresSettled, as: FiguresCheckpoint.self)
-            #expect(checkpoints.map(\.lastBooking) == [2])
+            #expect(checkpoints.map(\.checkpoint) == [1, 2], "a skipped checkpoint takes no number")
+            #expect(checkpoints.map(\.lastBooking) == [2, 2])
+            #expect(checkpoints.map(\.chunks.count) == [0, 1], "a chunk that has just changed is not read")
             #expect(checkpoints.flatMap(\.chunks).map { [$0.confirmed, $0.rejected, $0.cancelled] } == [[1, 1, 0]])
         }
     }

@@ -157,7 +157,7 @@ struct EpochTests {
     func chunkRotation() {
         let size = SettledChunk.size
         let gaps = [NumberGap(first: 5, last: 4 * size), NumberGap(first: 6 * size, last: 900 * size - 1)]
-        let chunks = (0..<5).compactMap { CheckpointPublisher.chunk(forCheckpoint: $0, below: 901, gaps) }
+        let chunks = (0..<5).compactMap { CheckpointPublisher.chunk(forAudit: $0, below: 901, gaps) }
         #expect(chunks == [0, 4, 5, 900, 0])
     }
 }

@@ -66,7 +66,8 @@ struct LibraryConventionTests {
         for source in [data, stored] {
             let copy = try JSONDecoder().decode(type, from: source)
             #expect(try encoder.encode(copy) == stored, "\(file)")
-            if let value = value as? any Equatable { #expect(isEqual(value, copy), "\(file)") }
+            let isUnchanged = if let value = value as? any Equatable { isEqual(value, copy) } else { true }
+            #expect(isUnchanged, "\(file)")
         }
     }
 

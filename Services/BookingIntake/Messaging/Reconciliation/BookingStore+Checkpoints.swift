@@ -3,76 +3,81 @@ import CarameloPostgres
 
 /// The queries with which stats reconciles its statistics with the database.
 extension BookingStore {
-    /// Allocates the next checkpoint number if the latest checkpoint is older than `interval`. Only one replica
-    /// succeeds.
-    /// - Returns: the number and the database's time; `nil` if no checkpoint is due.
-    func nextCheckpoint(after interval: Duration) async throws -> (number: Int, madeAt: Timestamp)? {
-        let seconds = PostgresBinding(.int(Int(interval.components.seconds)))
+    /// The next checkpoint's number and the database's time; `nil` if the latest checkpoint is younger than `interval`.
+    func dueCheckpoint(after interval: Duration) async throws -> (number: Int, madeAt: Timestamp)? {
         // A latest checkpoint in the future means that the clock was set back.
         let rows = try await run(
             """
-            UPDATE checkpoints SET number = number + 1, made_at = clock_timestamp()
-            WHERE made_at NOT BETWEEN now() - \(seconds) * interval '1 second'
-                AND now() + \(seconds) * interval '1 second'
-            RETURNING number, (extract(epoch FROM made_at) * 1000)::bigint AS made_ms
+            SELECT number + 1 AS number, \(milliseconds: "now()") AS made_ms FROM checkpoints
+            WHERE abs(date_part('epoch', now() - made_at)) > \(Int(interval.components.seconds))::bigint
             """)
         return try rows.first.map { row in (try row.int("number"), try row.time("made_ms")) }
+    }
+
+    /// Uses up a checkpoint's number. Only one replica succeeds.
+    func claimCheckpoint(_ number: Int, madeAt: Timestamp) async throws -> Bool {
+        try await !run(
+            "UPDATE checkpoints SET number = \(number), made_at = \(time: madeAt) WHERE number = \(number - 1) RETURNING 1"
+        ).isEmpty
+    }
+
+    /// Whether a booking was stored or decided within the last `interval`.
+    func isRecent(booking number: Int, within interval: Duration) async throws -> Bool {
+        try await !run(
+            """
+            SELECT FROM bookings
+            WHERE number = \(number) AND greatest(accepted_at, settled_at) BETWEEN \(ago: interval) AND now()
+            """
+        ).isEmpty
     }
 
     /// The counts and checksums of a chunk of booking numbers. For a record, the time of the import counts as the
     /// chunk's last change, instead of the original confirmation time.
     func checksums(ofChunk chunk: Int) async throws -> SettledChunk {
-        let inChunk: PostgresStatement = """
-            number >= \(chunk * SettledChunk.size) AND number < \((chunk + 1) * SettledChunk.size)
-            """
         let divisor = PostgresBinding(.int(SettledChunk.divisor))
-        let row = try await run(
-            """
-            SELECT count(*) FILTER (WHERE status IN ('confirmed', 'cancelled')) AS confirmed,
-                count(*) FILTER (WHERE status = 'rejected') AS rejected,
-                count(*) FILTER (WHERE status = 'cancelled') AS cancelled,
-                coalesce(sum(total_price % \(divisor)), 0)::bigint AS prices,
-                coalesce(sum(s.time % \(divisor)), 0)::bigint + coalesce(sum(c.time % \(divisor)), 0)::bigint AS times,
-                greatest(max(s.time), max(c.time),
-                    (extract(epoch FROM max(accepted_at) FILTER (WHERE is_record)) * 1000)::bigint) AS changed_ms
-            FROM bookings,
-                LATERAL (SELECT (extract(epoch FROM settled_at) * 1000)::bigint AS time) s,
-                LATERAL (SELECT (extract(epoch FROM cancelled_at) * 1000)::bigint AS time) c
-            WHERE \(inChunk)
-            """)[0]
-        let (ages, confirmedFrom) = try await passengersByAge(where: inChunk)
-        return SettledChunk(
-            chunk: chunk, confirmed: try row.int("confirmed"), rejected: try row.int("rejected"),
-            cancelled: try row.int("cancelled"), prices: try row.int("prices"), times: try row.int("times"),
-            changedAt: try row.optionalTime("changed_ms"), ages: ages, confirmedFrom: confirmedFrom)
-    }
-
-    /// The number of confirmed bookings for each age, and when the first of them was confirmed.
-    private func passengersByAge(where inChunk: PostgresStatement) async throws -> (ages: [Int], since: Timestamp?) {
         let rows = try await run(
             """
-            SELECT passenger_age, count(*) AS passengers,
-                (extract(epoch FROM min(CASE WHEN is_record THEN accepted_at ELSE settled_at END)) * 1000)::bigint
-                    AS first_ms
-            FROM bookings WHERE \(inChunk) AND status = 'confirmed' GROUP BY passenger_age
+            SELECT status, passenger_age, count(*) AS bookings,
+                coalesce(sum(total_price % \(divisor)), 0)::bigint AS prices,
+                coalesce(sum(settled_ms % \(divisor) + coalesce(cancelled_ms % \(divisor), 0)), 0)::bigint AS times,
+                max(greatest(settled_ms, cancelled_ms, imported_ms)) AS changed_ms,
+                min(coalesce(imported_ms, settled_ms)) AS first_ms
+            FROM bookings, LATERAL (SELECT
+                (date_part('epoch', settled_at) * 1000)::bigint AS settled_ms,
+                (date_part('epoch', cancelled_at) * 1000)::bigint AS cancelled_ms,
+                CASE WHEN is_record THEN (date_part('epoch', accepted_at) * 1000)::bigint END AS imported_ms) t
+            WHERE number >= \(chunk * SettledChunk.size) AND number < \((chunk + 1) * SettledChunk.size)
+            GROUP BY status, passenger_age
             """)
+        let byStatus = try Dictionary(grouping: rows) { Booking.Status(rawValue: try $0.string("status")) }
+        func sum(_ column: StaticString, of statuses: Booking.Status...) throws -> Int {
+            try statuses.flatMap { byStatus[$0] ?? [] }.reduce(0) { try $0 + $1.int(column) }
+        }
+        let confirmed = byStatus[.confirmed] ?? []
         var ages: [Int] = []
-        for row in rows {
+        for row in confirmed {
             let age = try row.int("passenger_age")
             if ages.count <= age { ages += Array(repeating: 0, count: age + 1 - ages.count) }
-            ages[age] = try row.int("passengers")
+            ages[age] = try row.int("bookings")
         }
-        return (ages, try rows.map { try $0.time("first_ms") }.min())
+        return try SettledChunk(
+            chunk: chunk, confirmed: sum("bookings", of: .confirmed, .cancelled),
+            rejected: sum("bookings", of: .rejected),
+            cancelled: sum("bookings", of: .cancelled), prices: sum("prices", of: .confirmed, .cancelled),
+            times: sum("times", of: .confirmed, .cancelled, .rejected),
+            changedAt: rows.compactMap { try $0.optionalTime("changed_ms") }.max(), ages: ages,
+            confirmedFrom: confirmed.map { try $0.time("first_ms") }.min())
     }
 
     /// The latest outcome of each decided booking in a range of numbers, for a rebuild.
     func decidedBookings(_ numbers: Range<Int>) async throws -> [BookingOutcome] {
-        try await bookings(
-            where: """
-                number >= \(numbers.lowerBound) AND number < \(numbers.upperBound) AND status <> 'pending'
-                ORDER BY number
-                """
-        ).compactMap(\.forStatistics)
+        try await run(
+            """
+            SELECT \(StoredBooking.columnsWithoutLookups) FROM bookings b
+            WHERE number >= \(numbers.lowerBound) AND number < \(numbers.upperBound) AND status <> 'pending'
+            ORDER BY number
+            """
+        ).map(StoredBooking.init).compactMap(\.forStatistics)
     }
 }
 

@@ -12,6 +12,8 @@ struct CheckpointPublisher: Sendable {
     /// The maximum number of gaps in a checkpoint. Older gaps are omitted, because the events of their bookings arrived
     /// long ago.
     private static let maxGaps = 8
+    /// One of so many checkpoints audits an older chunk. Reading a chunk costs as much as about ten sales.
+    private static let auditPeriod = 6
 
     init(store: BookingStore, interval: Duration) {
         self.store = store
@@ -23,14 +25,20 @@ struct CheckpointPublisher: Sendable {
     func runOnce(_ broker: any BackgroundBroker) async throws {
         // The checkpoint is skipped while stats is unavailable or behind. If only candy-accounting is behind, stats
         // still checks its own statistics, and later ignores candy-accounting's outdated checkpoints.
-        guard let (number, madeAt) = try await store.nextCheckpoint(after: interval),
+        guard let (number, madeAt) = try await store.dueCheckpoint(after: interval),
             await broker.isIdle(QueueName.checkpoints), await broker.hasRoom(in: QueueName.settled, limit: 1_000)
         else { return }
         let last = try await store.lastBooking()
         let newest = last / SettledChunk.size
         let gaps = try await store.gaps()
-        let older = Self.chunk(forCheckpoint: number, below: newest, gaps)
-        let chunks = try await cache.checksums(ofChunks: [newest, older].compactMap(\.self))
+        // stats does not compare a chunk that has changed within the interval, so such a chunk is not read.
+        var audited = try await store.isRecent(booking: last, within: interval) ? [] : [newest]
+        if number.isMultiple(of: Self.auditPeriod),
+            let older = Self.chunk(forAudit: number / Self.auditPeriod, below: newest, gaps)
+        {
+            audited.append(older)
+        }
+        let chunks = try await cache.checksums(ofChunks: audited)
         let loss = try await store.incidents().loss
         // The backlog must be read after the database. An empty backlog then implies that all bookings in the checksums
         // have been counted.
@@ -42,13 +50,15 @@ struct CheckpointPublisher: Sendable {
         if !gaps.isEmpty { checkpoint.gaps = gaps.suffix(Self.maxGaps) }
         checkpoint.currency = store.sale.currency.code
         checkpoint.wentBackAt = loss?.noticedAt
+        // The number is claimed last, because stats takes skipped numbers as a loss of data in Redis.
+        guard try await store.claimCheckpoint(number, madeAt: madeAt) else { return }
         try await broker.publish([
             .between(services: RoutingKey.figuresSettled, checkpoint, causedBy: nil)
         ])
     }
 
     /// Selects a chunk below `newest` in round-robin order, skipping the chunks that lie entirely within a gap.
-    static func chunk(forCheckpoint number: Int, below newest: Int, _ gaps: [NumberGap]) -> Int? {
+    static func chunk(forAudit number: Int, below newest: Int, _ gaps: [NumberGap]) -> Int? {
         let size = SettledChunk.size
         let empty: [Range<Int>] = gaps.compactMap { gap in
             let first = (gap.first + size - 1) / size

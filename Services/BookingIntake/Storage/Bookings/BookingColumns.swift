@@ -6,12 +6,16 @@ extension StoredBooking {
     static let columns = columns(schedule: "schedule_of(b.flight_id)", zones: "NULL::text")
     /// ``columns`` with the flight's time zones, which only the replies to queries need.
     static let columnsWithZones = columns(schedule: "schedule_of(b.flight_id)", zones: "zones_of(b.flight_id)")
+    /// ``columns`` without the values from other tables, which cost ten buffers for each row.
+    static let columnsWithoutLookups = columns(schedule: "NULL::text", zones: "NULL::text", latestChange: "NULL::int")
 
     /// Builds the select list. Times use `date_part`, whose double is exact enough for milliseconds, and faster than
     /// the numeric that `extract` returns.
     /// - Parameter schedule: the expression for the current schedule of the booking's flight.
     /// - Parameter zones: the expression for the time zones of that flight.
-    static func columns(schedule: PostgresStatement, zones: PostgresStatement) -> PostgresStatement {
+    static func columns(
+        schedule: PostgresStatement, zones: PostgresStatement, latestChange: PostgresStatement = latestChange
+    ) -> PostgresStatement {
         """
         b.number, b.request_id, b.content_hash, b.expires_ms, b.status,
         (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,

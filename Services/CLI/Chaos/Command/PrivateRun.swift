@@ -116,6 +116,11 @@ struct PrivateRun {
         // Causes are listed before their effects, because only the first findings are printed.
         let misreported = samples.missedStalls + (faults.isEmpty ? samples.falseAlarms : [])
         verdict.findings.insert(contentsOf: checkOperations(done, session) + misreported, at: 0)
+        let rebuilds = RebuildCheck.findings(
+            inLog: try await testbed.supervisor.log(of: "stats"),
+            after: session.timeline.timeline.faults.compactMap { Fault(rawValue: $0.fault) })
+        verdict.findings += rebuilds
+        verdict.counts.unexpected += rebuilds.count
         verdict.recordCoverage(of: session, finalHealth)
         verdict.holdings = await holdings.value
         verdict.recordMeasurements(of: session)

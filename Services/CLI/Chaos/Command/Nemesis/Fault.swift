@@ -93,6 +93,9 @@ enum Fault: String, CaseIterable, Sendable {
     static let ofSoak = Set(allCases.filter { $0.lane == .services || $0.lane == .servers })
         .subtracting([.rollingRestart, .clock, .rabbitmqStopped, .rabbitmqKilled, .powerCut, .queueDeleted])
 
+    /// The faults that can destroy statistics, their events or their bookings, and therefore justify a rebuild.
+    static let losingData: Set<Fault> = [.redisWiped, .queueDeleted, .powerCut, .postgresFailover]
+
     /// The routine operations, which must not interrupt bookings or other commands.
     static let routine = Set(allCases.filter { $0.lane == .operations })
 

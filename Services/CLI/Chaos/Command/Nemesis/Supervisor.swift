@@ -196,4 +196,10 @@ actor Supervisor {
         for replica in states.keys { states[replica]?.process?.signal(SIGKILL) }
         for replica in states.keys { await states[replica]?.process?.end() }
     }
+
+    /// Everything that the replicas of a service have logged.
+    func log(of service: String) throws -> String {
+        try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasPrefix(service + "-") }
+            .map { String(decoding: try Data(contentsOf: URL(filePath: "\(folder)/\($0)")), as: UTF8.self) }.joined()
+    }
 }
