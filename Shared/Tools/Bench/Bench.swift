@@ -28,10 +28,6 @@ struct Bench: LongRun {
             All commands are persistent and published with confirms, and their queues are quorum queues. Latency is the time from \
             when a request was due, even if it could not be sent then, until its outcome arrived (HdrHistogram, three digits).
 
-            With --scaling it instead compares one replica of booking-intake with several, each under a CPU limit, and \
-            measures how long one publisher waits behind another publisher's backlog. Only --kinds, --count, --seconds, \
-            --backlog, --replicas and --cores change that measurement.
-
             Exit status: 0 done, 1 an outcome, reply, mail or count is missing or wrong, 2 wrong usage, 3 the run \
             itself failed.
             """)
@@ -39,19 +35,14 @@ struct Bench: LongRun {
     @Option(
         help: ArgumentHelp(
             """
-            What to send, separated by commas: \(Kinds.names). By default sale; with --against day; with \
-            --scaling own, seat, change and cancellation.
+            What to send, separated by commas: \(Kinds.names). By default sale; with --against day.
             """, valueName: "list"),
         transform: Kinds.init(list:))
     var kinds: Kinds?
     @Flag(help: "Also measure the throughput of every other kind (with --against, except sale).")
     var allKinds = false
-    @Option(
-        name: .customLong("count"),
-        help: ArgumentHelp(
-            "The number of outcomes in each round of the throughput (default: 20000); with --scaling per replica (default: 3000).",
-            valueName: "count"))
-    var chosenCount: Int?
+    @Option(help: "The number of outcomes in each round of the throughput.")
+    var count = 20_000
     @Option(help: "The number of rounds, of which the median counts; 0 leaves the throughput out.")
     var rounds = 3
     @Option(
@@ -59,11 +50,7 @@ struct Bench: LongRun {
             "The rates for the latency in outcomes per second, separated by commas, or none.", valueName: "list"),
         transform: Rates.init(list:))
     var rates = Rates(perSecond: [100, 500, 1_000])
-    @Option(
-        help: """
-            The duration of each rate and of each scenario with --why; with --scaling the longest time under the CPU \
-            limit.
-            """)
+    @Option(help: "The duration of each rate, and of each scenario with --why.")
     var seconds = 20
     @Option(help: "The number of starts of each service while messages wait for it; 0 leaves them out.")
     var starts = 3
@@ -81,22 +68,16 @@ struct Bench: LongRun {
         help: ArgumentHelp(
             "Also measure a search among 1,000 flights and among this many, a multiple of 1,000.", valueName: "count"))
     var flights: Int?
-    @Option(
-        name: .customLong("replicas"),
-        help: ArgumentHelp(
-            "The number of replicas of each service (default: 1); with --scaling of booking-intake (default: 4).",
-            valueName: "replicas"))
-    var chosenReplicas: Int?
+    @Option(help: "The number of replicas of each service.")
+    var replicas = 1
     @Flag(
         help: """
             Measure instead the latency while a service or PostgreSQL is slow or down, at the first of --rates \
             (docs/internals/decisions.md).
             """)
     var why = false
-    @Flag(help: "Measure instead how booking-intake scales with replicas. Needs root or a delegated cgroup.")
+    @Flag(help: "Measure instead how long one publisher waits behind another publisher's --backlog.")
     var scaling = false
-    @Option(help: "With --scaling: the CPU limit of each replica (default: 0.03).")
-    var cores: Double?
     @Option(
         help: ArgumentHelp(
             "The broker of a running installation (- reads the URL from standard input). All its flights and bookings are cancelled at the end.",
@@ -111,8 +92,6 @@ struct Bench: LongRun {
     @Option(help: ArgumentHelp("The folder for the results as a page and as JSON.", valueName: "folder"))
     var report = ".local/bench"
 
-    var count: Int { chosenCount ?? (scaling ? 3_000 : 20_000) }
-    var replicas: Int { chosenReplicas ?? (scaling ? 4 : 1) }
     /// The kinds whose throughput and latency are measured.
     var latencyKinds: [LoadKind] { kinds?.list ?? [against == nil ? .sale : .day] }
     /// The kinds whose throughput is measured: ``latencyKinds``, and with `--all-kinds` all other kinds.
@@ -142,7 +121,7 @@ struct Bench: LongRun {
                 throw ValidationError("--flights must be a multiple of \(StoredFlights.blockSize).")
             }
         }
-        try validateScaling()
+        if scaling { try validateScaling() }
         let hasExtras = backlog != nil || mails != nil || flights != nil
         let isPrivate = why || hasExtras || replicas > 1
         guard against == nil || !isPrivate else {
@@ -164,8 +143,20 @@ struct Bench: LongRun {
         guard hasWork else { throw ValidationError("--rounds 0 and --rates none leave nothing to do.") }
     }
 
+    /// Rejects the options that `--scaling` would ignore.
+    private func validateScaling() throws {
+        let defaults = try Self.parse([])
+        let others = [
+            ("--against", against != nil), ("--all-kinds", allKinds), ("--count", count != defaults.count),
+            ("--flights", flights != nil), ("--kinds", kinds != nil), ("--mails", mails != nil),
+            ("--rates", rates.perSecond != defaults.rates.perSecond), ("--replicas", replicas != defaults.replicas),
+            ("--rounds", rounds != defaults.rounds), ("--seconds", seconds != defaults.seconds),
+            ("--starts", starts != defaults.starts), ("--why", why),
+        ]
+        if let (name, _) = others.first(where: \.1) { throw ValidationError("--scaling does not take \(name).") }
+    }
+
     func run() async throws {
-        let groups = scaling ? try ControlGroups.find() : nil
         if dryRun { return }
         let against = against.map(BrokerAddresses.url(ofOption:))
         if let against, !yes { try requireConfirmation(against) }
@@ -180,7 +171,7 @@ struct Bench: LongRun {
         }
         let results = try await finish(log) {
             if let against { return try await DeploymentRun(options: self, amqpURL: against, log: log).run() }
-            if let groups { return try await ScalingRun(options: self, groups: groups, log: log).run() }
+            if scaling { return try await ScalingRun(options: self, log: log).run() }
             return try await PrivateRun(options: self, log: log).run()
         }
         try writeReport(results, scaling ? "scaling" : "bench", page: results.page, log) {
@@ -207,8 +198,8 @@ struct Bench: LongRun {
         Output.error.line(
             """
             This sends \(load) to \(withoutCredentials(url)). It creates three destinations and \(flights) flights, \
-            makes bookings, and cancels all flights and bookings at the end. The destinations, 2,000 customers (500 points \
-            each), and the cancelled flights and bookings stay in the database and the report, and every consumer receives \
+            makes bookings, and cancels all flights and bookings at the end. The destinations, 2,000 customers, \
+            and the cancelled flights and bookings stay in the database, and every consumer receives \
             the events of each booking. Add --yes to start.
             """)
         throw ExitCode(2)

@@ -85,29 +85,15 @@ struct BenchTests {
         }
     }
 
-    @Test(
-        "compares one CPU-limited replica with several, and measures waits behind a backlog",
-        .enabled(if: ControlGroups.isAvailable, ControlGroups.hint))
+    @Test("measures waits behind a backlog")
     func scalingRun() async throws {
-        let (results, page, _) = try await bench(
-            "--scaling", "--replicas", "2", "--cores", "0.5", "--count", "80", "--backlog", "100", "--seconds", "300")
+        let (results, page, _) = try await bench("--scaling", "--backlog", "100")
         let scaling = try #require(results["scaling"] as? [String: Any])
-        let rates = measurements(scaling, "rates")
-        let kinds = ["own", "seat", "change", "cancellation"]
-        #expect(rates.map { $0["kind"] as? String } == kinds + kinds)
-        #expect(rates.map { $0["replicas"] as? Int } == [1, 1, 1, 1, 2, 2, 2, 2])
-        for rate in rates {
-            let sent = try #require(rate["sent"] as? Int)
-            #expect(sent == 80 * (rate["replicas"] as? Int ?? 0))
-            #expect(sent * 9 / 10...sent ~= rate["measured"] as? Int ?? 0)
-        }
         let waits = measurements(scaling, "waits")
         #expect(waits.map { $0["kind"] as? String } == ["own", "change"])
         #expect(waits.allSatisfy { 1...5 ~= ($0["wait"] as? [String: Any])?["count"] as? Int ?? 0 })
-        // Each kind books 240 passengers, and each of the two backlog measurements books 105.
-        #expect(results["counted"] as? Int == 4 * 240 + 2 * 105)
-        #expect(results["counted_cancelled"] as? Int == 240)
-        #expect(page.contains("Throughput of 2 replicas relative to one") && page.contains("Wait p50"))
+        #expect(results["counted"] as? Int == 2 * 105)
+        #expect(page.contains("Wait p50"))
     }
 
     @Test("sends a shop's day to running services as an operator, and leaves nothing booked or on sale")
@@ -164,8 +150,8 @@ struct BenchTests {
 
     private func checkCleanUp(_ system: TestSystem) async throws {
         #expect(try await system.bookings("status <> 'cancelled'") == 0)
-        let flights = try await system.ask("query.flights", "{}", as: FlightList.self).flights
-        #expect(!flights.isEmpty && flights.allSatisfy { $0.status == .cancelled && $0.seatsTaken == 0 })
+        #expect(try await system.stored("SELECT count(*) FROM flights") > 0)
+        #expect(try await system.stored("SELECT count(*) FROM flights WHERE cancelled_at IS NULL OR seats_taken > 0") == 0)
     }
 
     @Test(
@@ -182,13 +168,7 @@ struct BenchTests {
             (["--flights", "1000"], "--flights must be from"), (["--flights", "2500"], "a multiple of 1000"),
             (["--yes"], "--yes requires --against"),
             (["--why", "--rates", "none"], "--why needs"),
-            (["--cores", "1"], "--cores requires --scaling"),
-            (["--scaling", "--cores", "0"], "--cores must be from"),
-            (["--scaling", "--cores", "nan"], "--cores must be from"),
-            (["--scaling", "--replicas", "1"], "--replicas 2 or more"),
-            (["--scaling", "--kinds", "seat,plain"], "leave plain out"),
-            (["--scaling", "--kinds", "browse"], "leave browse out"),
-            (["--scaling", "--kinds", "sale"], "leave sale out"),
+            (["--scaling", "--kinds", "sale"], "does not take --kinds"),
             (["--against", "amqp://127.0.0.1:1", "--kinds", "day,sale"], "--against cannot see mails"),
             (["--against", "amqp://x", "--kinds", "browse"], "93,000 searches and 1,860 requests"),
             (["--scaling", "--rounds", "5"], "does not take --rounds"),

@@ -13,16 +13,6 @@ struct ScalingTests {
         return journal
     }
 
-    @Test("counts only the outcomes that arrived while the replicas were limited")
-    func rate() {
-        let journals = [journal(arrivals: [2, 3, 6]), journal(arrivals: [4, 7, 0])]
-        let period = LimitedRate.Period(times: 1_000_000_000...5_000_000_000, processorSeconds: 1)
-        let rate = LimitedRate(.own, replicas: 2, coresPerReplica: 0.25, journals, period)
-        #expect(rate.sent == 6 && rate.measured == 3)
-        #expect(rate.outcomesPerSecond == 0.75 && rate.utilization == 0.5)
-        #expect(!rate.isComplete)
-    }
-
     @Test("counts only the waits of commands that were due before the backlog was processed")
     func waits() {
         let result = BacklogWait(

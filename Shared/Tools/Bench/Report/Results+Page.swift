@@ -38,7 +38,7 @@ extension Results {
 
     /// The most important result in one line.
     private var headline: String {
-        if let scaling { return scaling.headline }
+        if scaling != nil { return Scaling.headline }
         guard let kind = mainKind else { return "A benchmark" }
         guard let own = median(of: kind) else {
             let slowest = rates.last { $0.kind == kind }

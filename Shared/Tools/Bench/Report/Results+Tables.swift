@@ -7,7 +7,7 @@ extension Results {
         [
             throughputTable, latencyTable, saleTable, browseTable, searchTable, partsTable, costTable, searchCostTable,
             mailTable, backlogTable, startUpTable,
-        ] + (scaling?.tables ?? [])
+        ] + [scaling?.table].compactMap(\.self)
     }
 
     private var throughputTable: ResultTable {

@@ -6,7 +6,7 @@ import CarameloLanguages
 /// same kind.
 struct BacklogWait: Codable, Sendable {
     static let defaultBacklog = 50_000
-    /// The replicas of booking-intake, as many as the Helm chart starts by default. They have no CPU limit.
+    /// The replicas of booking-intake, as many as the Helm chart starts by default.
     static let replicas = 2
     /// The commands per second that the delayed publisher sends.
     static let rate = 5
