@@ -1,10 +1,10 @@
 """The table of refusal codes. The replies' schemas determine which messages can get each code."""
 
-from .sources import BASE, REQUESTS, load
+from .sources import BASE, REQUESTS, load, schema_name
 
 
 def _codes_of(key: str) -> list[str]:
-    schema = load(f"schemas/{key}.answer.json")
+    schema = load(f"schemas/{schema_name(key)}.answer.json")
     codes: list[str] = []
     for form in schema.get("oneOf", schema.get("anyOf", [])):
         for part in form.get("allOf", []):

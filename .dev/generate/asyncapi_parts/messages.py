@@ -1,6 +1,6 @@
 """The message objects: requests.yaml, answers.yaml and events.yaml."""
 
-from .sources import BASE, BINDING_VERSION, REQUESTS, ROUTES, Node, delivery_kind, identifier, internal_mark, ref
+from .sources import BASE, BINDING_VERSION, REQUESTS, ROUTES, Node, delivery_kind, identifier, internal_mark, ref, schema_name
 
 
 def _file(route: Node) -> str:
@@ -20,7 +20,7 @@ def _message(name: str, title: str, summary: str, properties: str) -> Node:
         "contentType": "application/json",
         "correlationId": ref("common.yaml#/correlationId"),
         "headers": ref("schemas/headers.json"),
-        "payload": ref(f"schemas/{name}.json"),
+        "payload": ref(f"schemas/{schema_name(name)}.json"),
         "bindings": {"amqp": {"messageType": name, "bindingVersion": BINDING_VERSION}},
         "x-amqp-properties": ref(f"schemas/properties.json#/$defs/{properties}"),
     }

@@ -48,6 +48,11 @@ def named_channel_id(route: Node) -> str:
     return identifier(route["key"].replace(".", ".own.", 1))
 
 
+def schema_name(message: str) -> str:
+    """The name of a message's schema and examples. The health queries of all services share one name."""
+    return re.sub(r"^query\.health\.(?!answer)[\w-]+", "query.health", message)
+
+
 def internal_mark(route: Node) -> Node:
     return {"x-internal": True} if route["internal"] else {}
 

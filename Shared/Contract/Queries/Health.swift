@@ -8,9 +8,13 @@ package enum HealthReporter: String, Sendable, CaseIterable {
     case candyAccounting = "candy-accounting"
     case assistant
 
-    /// Whether the service depends on a server or a store. Such a service also reports the queues of all services. The
-    /// other services reply to health queries only from release 0.6 on.
-    package var hasServer: Bool { ![.pricing, .candyAccounting, .assistant].contains(self) }
+    /// Whether the service depends on a server or a store. Such a service also reports the queues of all services.
+    package var hasServer: Bool {
+        switch self {
+        case .bookingIntake, .stats, .notifier, .deadLetter: true
+        case .pricing, .candyAccounting, .assistant: false
+        }
+    }
 
     /// The routing key of the service's health query, such as `query.health.stats`.
     package var routingKey: String { "query.health." + rawValue }

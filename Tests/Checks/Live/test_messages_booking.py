@@ -17,7 +17,7 @@ def test_examples(client):
         client.assert_event("booking.confirmed", answer)
     for body in CONTRACT.examples("seats.release").values():
         client.assert_answer("seats.release", body, ok=True)
-    queries = [name for name in CONTRACT.schema_names if re.fullmatch(r"query\.(\w+|health\.[\w-]+)", name)]
+    queries = [name for name in sorted(message["name"] for message in CONTRACT.messages().values()) if re.fullmatch(r"query\.(\w+|health\.[\w-]+)", name)]
     for name in queries:
         for path, body in CONTRACT.examples(name).items():
             answer = client.ask(name, body)

@@ -9,6 +9,7 @@ import re
 import jsonschema
 import yaml
 
+from asyncapi_parts.sources import schema_name
 from harness import ROOT
 
 FOLDER = ROOT / "Shared" / "AsyncAPI"
@@ -78,7 +79,7 @@ class Contract:
         key = (reference, strict)
         if key not in self._validators:
             name, _, pointer = reference.partition("#")
-            schema = self.inlined({"$ref": f"schemas/{name}.json#{pointer}"}, "asyncapi.yaml")
+            schema = self.inlined({"$ref": f"schemas/{schema_name(name)}.json#{pointer}"}, "asyncapi.yaml")
             # Without the file's id, because a part of it is another schema.
             schema = {key: value for key, value in (_closed(schema) if strict else schema).items() if key != "$id"}
             self._validators[key] = _Validator(schema, format_checker=_formats)
@@ -110,7 +111,7 @@ class Contract:
     def examples(self, name: str = "") -> dict:
         """The valid examples by file name, all or those of one message."""
         bodies = {path: body for path, body in self.files.items() if re.fullmatch(r"examples/[^/]+\.json", path)}
-        return {path: body for path, body in bodies.items() if not name or self.schema_of(path) == name}
+        return {path: body for path, body in bodies.items() if not name or self.schema_of(path) == schema_name(name)}
 
     def invalid_examples(self) -> dict:
         """Invalid examples of booking.request with their invalid fields, by file name."""

@@ -2,6 +2,7 @@
 
 import re
 
+from asyncapi_parts.sources import schema_name
 from harness import ROOT
 from routes import ROUTES
 
@@ -91,7 +92,7 @@ def test_messages():
         if binding := amqp_binding(message):
             assert_fields("message binding", binding, name)
             assert binding["messageType"] == message["name"]
-            assert message["payload"] == {"$ref": f"schemas/{message['name']}.json"}
+            assert message["payload"] == {"$ref": f"schemas/{schema_name(message['name'])}.json"}
 
 
 def test_operations():

@@ -13,8 +13,7 @@ import Testing
         "event.refused": RefusedEvent.self,
         "mail.reported": MailReports.self, "mail.requested": MailRequest.self,
         "query.find.answer": FoundBookings.self, "query.history.answer": BookingHistory.self,
-        "query.health.booking-intake.answer": ServiceHealth.self, "query.health.dead-letter.answer": ServiceHealth.self,
-        "query.health.pricing.answer": ServiceHealth.self,
+        "query.health.answer": ServiceHealth.self,
         "query.report.answer": Report.self, "booking.rejected": BookingOutcome.self,
         "flight.cancel.answer": CommandReply.self, "query.flights.answer": FlightList.self,
     ]

@@ -18,7 +18,7 @@ import Testing
     @Test("a table has the fields of its schema and of its type, and round-trips the examples", arguments: keys)
     func agrees(message: String) throws {
         let type: any FieldTable.Type = try #require(RouteTable.find(message)?.route.type as? any FieldTable.Type)
-        try check(type, message)
+        try check(type, schemaName(of: message))
     }
 
     /// The route's type is ``ReceivedRequest``, which has no table because it also holds invalid requests.

@@ -80,15 +80,16 @@ struct ExtremeMessages {
     /// extreme value, and messages with an extreme value in several random fields.
     mutating func messages(for key: String) throws -> [ExtremeMessage] {
         let folder = projectFile("Shared/AsyncAPI")
+        let name = schemaName(of: key)
         func read(_ path: String) throws -> [String: Any] {
             try JSONSerialization.jsonObject(with: Data(contentsOf: folder.appending(path: path))) as? [String: Any]
                 ?? [:]
         }
         let examples = try FileManager.default.contentsOfDirectory(atPath: folder.path + "/examples").sorted()
-            .filter { $0.hasPrefix(key + ".") && !$0.dropFirst(key.count + 1).dropLast(".json".count).contains(".") }
+            .filter { $0.hasPrefix(name + ".") && !$0.dropFirst(name.count + 1).dropLast(".json".count).contains(".") }
             .map { Self.withMarkedIDs(try read("examples/" + $0), key: key) }
         guard let first = examples.first,
-            let properties = try read("schemas/\(key).json")["properties"] as? [String: Any]
+            let properties = try read("schemas/\(name).json")["properties"] as? [String: Any]
         else {
             throw TestFailure("\(key) has no example, or no schema")
         }
