@@ -284,7 +284,7 @@ let editTests = [
         "BookingIntake",
         [
             "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
-            "CarameloSupport", "CarameloTime", log,
+            "CarameloClient", "CarameloHistory", "CarameloLanguages", "CarameloSupport", "CarameloTime", log,
         ], except: ["comments.json"]),
     tests(
         "Notifier",

@@ -5,7 +5,7 @@ import CarameloPostgres
 /// trip that one transaction has affected.
 extension BookingStore {
     /// The condition for a change that is mailed. Changes without an event have numbers below 1.
-    private static let isMailedChange: PostgresStatement = """
+    static let isMailedChange: PostgresStatement = """
         change > 0 AND details -> 'after' ?| ARRAY['passenger_name', 'email', 'flight_id', 'departs_at']
         """
 

@@ -179,8 +179,8 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// The outcome as Caramelo's services send it to each other. Earlier releases cannot parse the reasons
-    /// `flight_cancelled` and `group`, so the first becomes a flag and the second is omitted. Decoding restores both.
+    /// The outcome in the form that services up to release 0.5 sent to each other. The reason `flight_cancelled`
+    /// becomes a flag, and the reason `group` is omitted. Decoding restores both.
     public var forServices: BookingOutcome {
         var outcome = self
         if reason == .flightCancelled { outcome.isFlightCancelled = true }
