@@ -47,17 +47,24 @@ def statements_in_swift() -> tuple[str, list[str]]:
     """The statements that are in no migration file: that of the table of versions, and those of BackgroundIndex."""
     source = "\n".join(path.read_text(encoding="utf-8") for path in sorted(SERVICE.rglob("*.swift")))
     table = re.search(r'CREATE TABLE IF NOT EXISTS schema_versions [^"]+', source)
-    key = re.search(r'func addressKey\(.*\s+#"(.+)"#', source)
     indexes = re.findall(
         r'= BackgroundIndex\(\s*title: ".*?",\s+name: "(\w+)",(?:\s+table: "(\w+)",)?\s+columns: "(.+)"\s*\)', source)
-    if not table or not key or not indexes or len(indexes) != source.count("= BackgroundIndex("):
-        sys.exit(f"Error: {__file__} can't read schema_versions, addressKey or a BackgroundIndex in {SERVICE}")
-    fragments = dict(re.findall(r'static let (\w+): PostgresStatement = "(.+)"$', source, re.MULTILINE))
-    fragments['addressKey(of: "email")'] = key[1].replace(r"\#(address)", "email")
-    statements = [f"CREATE INDEX {name} ON {indexed or 'bookings'} {columns}" for name, indexed, columns in indexes]
-    for name, sql in fragments.items():
-        statements = [statement.replace(rf"\(.{name})", sql) for statement in statements]
-    return table[0], statements
+    if not table or not indexes or len(indexes) != source.count("= BackgroundIndex("):
+        sys.exit(f"Error: {__file__} can't read schema_versions or a BackgroundIndex in {SERVICE}")
+    return table[0], [f"CREATE INDEX {name} ON {indexed or 'bookings'} {expand_fragments(columns, source)}"
+                      for name, indexed, columns in indexes]
+
+
+def expand_fragments(sql: str, source: str) -> str:
+    """Replaces each interpolated constant or function of one column by its definition in the Swift source."""
+    for name, definition in re.findall(r'static let (\w+): PostgresStatement = "(.+)"$', source, re.MULTILINE):
+        sql = sql.replace(rf"\(.{name})", definition)
+    for call, name, column in re.findall(r'(\\\(\.(\w+)\((?:\w+: )?"(\w+)"\)\))', sql):
+        body = re.search(rf'static func {name}\(.*?{{\s+#?"(.+)"', source)
+        if not body:
+            sys.exit(f"Error: {__file__} can't read the function {name} in {SERVICE}")
+        sql = sql.replace(call, re.sub(r"\\#?\(\w+\)", column, body[1]))
+    return sql
 
 
 def section(table: dict[str, Any]) -> str:
