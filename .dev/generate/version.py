@@ -18,8 +18,8 @@ PLACES = {
     "k8s/README.md": r"caramelo:",
     "docs/operating/move-servers.md": r"caramelo:",
     "docs/operating/compose.md": r"^version=",
-    "docs/operating/production.md": r"^version=",
-    "helm/README.md": r"^version=",
+    "docs/operating/production.md": r"caramelo:",
+    "helm/README.md": r"caramelo:",
 }
 
 

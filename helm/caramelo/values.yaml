@@ -17,7 +17,7 @@ sampleDestinations: true
 # loyaltyPointAmount: 100
 
 image:
-  # One image contains all services. Each release has it as a file, and in a registry.
+  # One image contains all services. helm/README.md shows how to build it.
   repository: caramelo
   # Empty: the chart's appVersion.
   tag: ""
@@ -256,8 +256,9 @@ deadLetterPage:
   # client's address. Empty: after three wrong tokens, everybody who comes through the ingress has to wait.
   trustedProxies: []
 
-# The statistics page, on the operations port of stats; the keys are as above. With the same Secret one login works for
-# both pages, but then everybody who may see the statistics may change dead letters.
+# The statistics and the health page, on the operations port of stats; the keys are as above. With the same Secret one
+# login works for both services, but then everybody who may see the statistics may change dead letters. A first
+# installation with the bundled broker and database generates a token, unless bundledSecret is set.
 figuresPage:
   tokenSecret: ""
   trustedProxies: []

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -27,7 +27,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -40,7 +40,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -209,7 +209,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -236,7 +236,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -249,7 +249,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -354,7 +354,7 @@ spec:
                 resourceFieldRef:
                   resource: limits.memory
             - name: RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS
-              value: -rabbit total_memory_available_override_value $(MEMORY) -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
+              value: -rabbit total_memory_available_override_value $(MEMORY) -rabbit disk_free_limit 1000000000 -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
           ports:
             - name: amqp
               containerPort: 5672
@@ -433,7 +433,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -454,7 +454,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -467,7 +467,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -626,7 +626,7 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

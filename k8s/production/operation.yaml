@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -115,7 +115,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -136,7 +136,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -178,7 +178,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -247,7 +247,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -289,7 +289,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -331,7 +331,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -354,7 +354,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -370,7 +370,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
 spec:
   selector:
     matchLabels:
@@ -404,7 +404,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
 spec:
   groups:
     - name: caramelo.outcomes
@@ -674,6 +674,15 @@ spec:
             summary: '{{ $value }} tasks of {{ $labels.service }} wait for a connection to PostgreSQL'
             description: All connections of its pool have been in use for five minutes.
             runbook_url: helm/README.md#caramelopoolexhausted
+        - alert: CarameloReplicaWarning
+          expr: max by (namespace, service, part) (caramelo_warning) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.service }} works, but needs attention: {{ $labels.part }}'
+            description: Work can stop at the next reconnection, or data can be lost. Run `bookings health` to see the cause.
+            runbook_url: helm/README.md#carameloreplicawarning
         - alert: CarameloServiceDown
           expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
           for: 2m
@@ -722,7 +731,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     grafana_dashboard: '1'
 data:
   caramelo-business.json: |
@@ -1182,7 +1191,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     grafana_dashboard: '1'
 data:
   caramelo-pipeline.json: |
@@ -1622,7 +1631,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     grafana_dashboard: '1'
 data:
   caramelo-publishers.json: |
@@ -1846,7 +1855,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
+    app.kubernetes.io/version: 1.2.0
     grafana_dashboard: '1'
 data:
   caramelo-reliability.json: |

@@ -21,7 +21,8 @@ extension Pages {
         let checked = history.lastReply.map(wallTime).map { "\($0.second) (\($0.zone))" }
         let isCurrent = history.latest?.lastReply != nil
         return context.page(context.localized("Health", "Estado"), refresh: 5) {
-            tag("div", ["id": "live", "class": "health", "data-seconds": "1"]) {
+            let since = "\(watch.start.milliseconds)"
+            tag("div", ["id": "live", "class": "health", "data-seconds": "1", "data-since": since]) {
                 tag("h1") { context.localized("Health", "Estado del sistema") }
                 view.checkTime(checked, isCurrent: isCurrent)
                 tag("div", ["class": "findings"]) { view.findings }

@@ -3,6 +3,7 @@
 
 const live = document.getElementById("live");
 const TIMEOUT_MS = 3000;
+const MAX_LOADS = 24;
 // A hidden tab is refreshed for this long, so that the health page misses nothing while its viewer is in a terminal.
 const HIDDEN_MS = live?.dataset.seconds ? 300_000 : 0;
 
@@ -16,11 +17,20 @@ async function follow() {
       continue;
     }
     const timer = setTimeout(() => live.classList.add("stale"), TIMEOUT_MS);
-    const now = await load();
+    const now = await loadSameHistory();
     clearTimeout(timer);
     live.classList.toggle("stale", !now);
     if (now) replace(now);
   }
+}
+
+// Each replica of stats has its own history of health. Behind a load balancer, the request is repeated until it reaches
+// the replica whose history is shown, or an older history. A younger history is accepted only if that replica is gone.
+async function loadSameHistory() {
+  let now = await load();
+  for (let loads = 1; loads < MAX_LOADS && Number(now?.dataset.since) > Number(live.dataset.since); loads++) now = await load();
+  if (now?.dataset.since) live.dataset.since = now.dataset.since;
+  return now;
 }
 
 // Returns the current element, or null if the service does not respond or shows its login page.

@@ -48,7 +48,7 @@ def test_job_retries_only_while_the_broker_is_unreachable(objects, statuses, sta
 @pytest.mark.parametrize("runbook", RUNBOOKS)
 def test_doctors_alerts_are_in_the_runbook(objects, runbook):
     for rule in objects["PrometheusRule", DOCTOR]["spec"]["groups"][0]["rules"]:
-        assert f"# {rule['alert']}\n" in read(runbook)
+        assert re.search(rf"# \[?{rule['alert']}\b", read(runbook))
 
 
 @pytest.mark.parametrize("runs, alert", [

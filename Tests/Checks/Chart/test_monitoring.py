@@ -89,7 +89,7 @@ def test_every_metric_is_described(instruments):
 
 @pytest.mark.parametrize("runbook", RUNBOOKS)
 def test_every_alert_is_in_the_runbook(runbook):
-    headings = {re.sub(r"[^a-z0-9-]", "", line.strip("# \n").lower().replace(" ", "-"))
+    headings = {re.sub(r"[^a-z0-9-]", "", line.strip("# \n").partition("](")[0].lower().replace(" ", "-"))
                 for line in read(runbook).splitlines() if line.startswith("#")}
     assert {rule["annotations"]["runbook_url"].partition("#")[2] for rule in RULES if "alert" in rule} - headings == set()
 

@@ -3,26 +3,29 @@
 # code_in PAGE HEADING: the code blocks with a language in the sections whose headings match a regular expression.
 code_in() {
     awk -v heading="^#+ $2" '/^```/ { code = !code; language = substr($0, 4); next }
-        !code && /^#/ { wanted = $0 ~ heading } wanted && code && language' "docs/operating/$1.md"
+        !code && /^#/ { wanted = $0 ~ heading } wanted && code && language' "$1"
 }
 
-# follow PAGE HEADING: in a folder that stands for the operator's downloads.
+# follow PAGE HEADING: in a folder that stands for the operator's clone.
 follow() (
-    commands=$(code_in "$@" | sed -E "s/PASSWORD/secret/; s/(-n|namespace) caramelo /\1 $namespace /
+    commands=$(code_in "docs/operating/$1.md" "$2" | sed -E "s/PASSWORD/secret/; s/(-n|namespace) caramelo /\1 $namespace /
         s/create namespace caramelo\$/create namespace $namespace/
         s/rabbitmq\.example\.com/broker-1.$own_namespace/; s/(postgresql|redis)\.example\.com/servers.$own_namespace/
         s/mail\.example\.com/mail.$own_namespace/; s|^  repository: .*|  repository: ${image%:*}\n  tag: '${image##*:}'|")
     [[ -n $commands ]]
     cd "$scratch/operator" || exit
-    # shellcheck disable=SC2034 # The page sets it in its first step, and uses it in later steps.
-    version=$release_version
+    trap 'jobs -p | xargs -r kill' EXIT
     eval "$commands"
+    if [[ $commands == *port-forward* ]]; then eventually health_page_has secret-OF-16-CHARACTERS 'All is well'; fi
 )
 
-# The page's `docker run` runs in the pod of the tools.
+# The page's `docker run` runs in the pod of the tools, which gets a copy of the timetable.
 docker() {
     until [[ $1 == "$image" ]]; do shift; done
-    with_login "BROKER_ADMIN_URL=$BROKER_ADMIN_URL" "${@:2}" | tee "$scratch/publisher"
+    # shellcheck disable=SC2016 # The inner shell reads these.
+    with_login "AMQP_URL=$AMQP_URL" env "BROKER_ADMIN_URL=${BROKER_ADMIN_URL:-}" \
+        sh -c 'cd /tmp && echo "$0" >timetable.csv && exec "$@"' "$(cat timetable.csv 2>/dev/null)" "${@:2}" |
+        tee -a "$scratch/publisher"
 }
 
 # The prerequisites.
@@ -34,12 +37,12 @@ provide_servers() {
     accept_objects keda.sh v1alpha1 ScaledObject TriggerAuthentication
     accept_objects monitoring.coreos.com v1 PodMonitor PrometheusRule
     accept_objects monitoring.coreos.com v1alpha1 ScrapeConfig
-    mkdir "$scratch/operator"
+    mkdir -p "$scratch/operator/helm"
     ln -s "$scratch/ca.crt" "$scratch/operator"
     if [[ -n $own ]]; then
-        cp "$release_files/caramelo-$release_version.tgz" "$scratch/operator"
+        tar -xf "$release_files/caramelo-$release_version.tgz" -C "$scratch/operator/helm"
     else
-        helm package helm/caramelo --destination "$scratch/operator"
+        cp -r helm/caramelo "$scratch/operator/helm"
     fi
 }
 
@@ -64,7 +67,7 @@ END
 }
 
 follow_page() {
-    follow production '[134]'
+    follow production '[23]'
     echo 'chaos: {seconds: 40}' >>"$scratch/operator/your-values.yaml"
     restrict_namespace
     in_cluster apply -f - <<END
@@ -73,7 +76,8 @@ kind: NetworkPolicy
 metadata: {name: deny-all}
 spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
 END
-    follow production '[56]'
+    follow production '[45]'
+    eventually has_mail ana@example.com
 }
 
 # shop_books NAME: of the flight and the passenger's mailbox.
@@ -130,7 +134,7 @@ defaults:
       volumeMounts: [{name: scratch, mountPath: /scratch}]
 END
     control change_password admin other
-    if follow production 5; then return 1; fi
+    if follow production 4; then return 1; fi
     control change_password admin secret
     in_cluster logs job/caramelo-broker-setup | grep login
     [[ $(pod_templates) == "$before" ]]
@@ -138,7 +142,7 @@ END
 
 upgrades_by_page() {
     local pod
-    follow production 5
+    follow production 4
     pod=$(in_cluster get pods -l example.com/team=bookings,app.kubernetes.io/component=pricing -o 'jsonpath={.items[0].metadata.name}')
     [[ $(in_cluster exec "$pod" -c pricing -- cat /scratch/state) == prepared ]]
     doctor_ends Complete

@@ -76,6 +76,16 @@ capabilities: {drop: [ALL]}
 {{ .Values.bundledSecret | default (printf "%s-bundled" (include "caramelo.fullname" .)) }}
 {{- end }}
 
+{{/* Not empty if that Secret has a token for the pages of stats. An upgrade only keeps a token, and never opens a closed page. */}}
+{{- define "caramelo.hasTrialToken" -}}
+{{- $env := (include "caramelo.service" (dict "root" . "name" "stats") | fromYaml).env | default dict }}
+{{- $hasOwnLogin := or .Values.figuresPage.tokenSecret (hasKey $env "HTTP_ADMIN_TOKEN") (hasKey $env "HTTP_USER_HEADER") }}
+{{- if and .Values.rabbitmq.bundled .Values.postgresql.bundled (not .Values.bundledSecret) (not $hasOwnLogin) }}
+{{- $kept := (lookup "v1" "Secret" .Release.Namespace (include "caramelo.bundledSecret" .)).data | default dict }}
+{{- if or .Release.IsInstall (hasKey $kept "page-token") }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{/* The free bytes at which the broker blocks publishers, for a volume such as 4Gi: 1 GB, or half of a small volume. */}}
 {{- define "caramelo.diskFreeLimit" -}}
 {{- $unit := regexFind "[kKMGTP]i?$" (toString .) }}
@@ -203,10 +213,10 @@ OTEL_RESOURCE_ATTRIBUTES: k8s.pod.name=$(POD_NAME),k8s.namespace.name={{ .Releas
 {{- end }}
 {{- end }}
 
-{{/* The labels and annotations of a Job's pod; the argument is that of caramelo.selector. */}}
+{{/* The labels and annotations of a Job's pod; the argument is that of caramelo.selector, with optional "annotations". */}}
 {{- define "caramelo.jobPodMetadata" -}}
 labels: {{- include "caramelo.labels" . | list .root.Values.jobs.podLabels | include "caramelo.withPodLabels" | nindent 2 }}
-{{- with .root.Values.jobs.podAnnotations }}
+{{- with merge (.annotations | default dict) (.root.Values.jobs.podAnnotations | default dict) }}
 annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
@@ -227,7 +237,8 @@ exit $status
 {{/*
 A pod that runs a script as a client of the broker:
 (dict "root" $ "name" … "user" … "script" … "env" (dict) "memory" "1Gi")
-"user" is optional. The optional "secretEnv" has further variables, as the text of a YAML list.
+"user" is optional. The optional "secretEnv" has further variables, as the text of a YAML list. The optional "helpers" maps
+the names of further containers to their scripts.
 */}}
 {{- define "caramelo.clientPod" -}}
 restartPolicy: Never
@@ -261,6 +272,16 @@ containers:
     securityContext: {{- include "caramelo.containerSecurity" .root | nindent 6 }}
     {{- if or .root.Values.caSecret .root.Values.clientSecret }}
     volumeMounts: {{- include "caramelo.tlsMounts" .root | nindent 6 }}
-volumes: {{- include "caramelo.tlsVolumes" .root | nindent 2 }}
     {{- end }}
+  {{- range $name, $script := .helpers }}
+  - name: {{ $name }}
+    image: {{ include "caramelo.image" $.root }}
+    imagePullPolicy: {{ $.root.Values.image.pullPolicy }}
+    command: [sh, -ec, {{ $script | toJson }}]
+    resources: {requests: {cpu: 1m, memory: 8Mi}, limits: {memory: 32Mi}}
+    securityContext: {{- include "caramelo.containerSecurity" $.root | nindent 6 }}
+  {{- end }}
+{{- with include "caramelo.tlsVolumes" .root }}
+volumes: {{- . | nindent 2 }}
+{{- end }}
 {{- end }}

@@ -15,7 +15,7 @@ metadata:
 data:
   rabbitmq-password: {{ $rabbitmq | b64enc }}
   rabbitmq-management: {{ printf "http://caramelo:%s@%s-rabbitmq.%s.svc:15672/%%2F" $rabbitmq (include "caramelo.fullname" .) .Release.Namespace | b64enc }}
-  {{- range list "postgresql-password" "redis-password" }}
+  {{- range compact (list "postgresql-password" "redis-password" (and (include "caramelo.hasTrialToken" .) "page-token")) }}
   {{ . }}: {{ get $kept . | b64dec | default (randAlphaNum 24) | b64enc }}
   {{- end }}
 {{- end }}

@@ -16,6 +16,10 @@ metadata:
 spec:
   selector: {{- include "caramelo.selector" $label | nindent 4 }}
   ports: [{name: ops, port: 80, targetPort: ops}]
+  {{- if eq $component "stats" }}
+  # Each replica has its own history of health.
+  sessionAffinity: ClientIP
+  {{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -110,6 +110,9 @@ spec:
             {{- with .tokenSecret }}
             {{- include "caramelo.secretEnv" (list "HTTP_ADMIN_TOKEN" . "token") | nindent 12 }}
             {{- end }}
+            {{- if and (eq $name "stats") (include "caramelo.hasTrialToken" $) }}
+            {{- include "caramelo.secretEnv" (list "HTTP_ADMIN_TOKEN" (include "caramelo.bundledSecret" $) "page-token") | nindent 12 }}
+            {{- end }}
             {{- with .trustedProxies }}
             - {name: HTTP_TRUSTED_PROXIES, value: {{ join "," . | quote }}}
             {{- end }}

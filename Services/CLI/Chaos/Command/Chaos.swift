@@ -59,6 +59,9 @@ struct Chaos: LongRun {
     @Option(help: ArgumentHelp("The folder for report.html and report.json.", valueName: "folder"))
     var report = ".local/chaos"
     @Option(
+        help: ArgumentHelp("Also write the report's page to this file or pipe, even with --json.", valueName: "file"))
+    var html: String?
+    @Option(
         help: ArgumentHelp(
             "The broker of a running installation (- reads the URL from standard input). No faults are injected.",
             valueName: "url"))
@@ -194,6 +197,13 @@ struct Chaos: LongRun {
 
     private func writeReport(_ verdict: Verdict) throws {
         verdict.printTable()
+        if let html {
+            // Data.write would fail for a pipe, which cannot be synchronized.
+            let file = open(html, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o666)
+            guard file >= 0 else { throw TestFailure("cannot write \(html): \(String(cString: strerror(errno)))") }
+            try FileHandle(fileDescriptor: file, closeOnDealloc: true).write(
+                contentsOf: Data(Report.page(verdict).markup.utf8))
+        }
         if json {
             var short = verdict
             short.timeline = Timeline()

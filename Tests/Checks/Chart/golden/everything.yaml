@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -158,8 +158,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -181,8 +181,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -222,8 +222,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -263,8 +263,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -304,8 +304,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -345,8 +345,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -363,8 +363,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -383,8 +383,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -406,8 +406,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -421,8 +421,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -596,8 +596,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -625,8 +625,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -640,8 +640,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -750,7 +750,7 @@ spec:
                 resourceFieldRef:
                   resource: limits.memory
             - name: RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS
-              value: -rabbit total_memory_available_override_value $(MEMORY) -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
+              value: -rabbit total_memory_available_override_value $(MEMORY) -rabbit disk_free_limit 1000000000 -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
           ports:
             - name: amqp
               containerPort: 5672
@@ -829,8 +829,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -910,8 +910,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -926,8 +926,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.1.0
-            app.kubernetes.io/version: 1.1.0
+            helm.sh/chart: caramelo-1.2.0
+            app.kubernetes.io/version: 1.2.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -936,6 +936,7 @@ spec:
             example.com/cost-centre: '42'
           annotations:
             example.com/team: bookings
+            kubectl.kubernetes.io/default-container: chaos
         spec:
           terminationGracePeriodSeconds: 120
           restartPolicy: Never
@@ -965,7 +966,9 @@ spec:
                 - sh
                 - -ec
                 - |-
-                  exec caramelo-chaos --amqp-url - --yes --json --seconds "$CHAOS_SECONDS" --rate "$CHAOS_RATE" <<END
+                  mkfifo /dev/shm/report
+                  exec 3>/dev/shm/report
+                  exec caramelo-chaos --amqp-url - --yes --json --html /dev/shm/report --seconds "$CHAOS_SECONDS" --rate "$CHAOS_RATE" <<END
                   $AMQP_URL
                   END
               env:
@@ -1005,6 +1008,25 @@ spec:
                 - name: certificate
                   mountPath: /etc/caramelo-certificate
                   readOnly: true
+            - name: report
+              image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
+              imagePullPolicy: IfNotPresent
+              command:
+                - sh
+                - -ec
+                - until [ -p /dev/shm/report ]; do sleep 1; done; exec cat /dev/shm/report
+              resources:
+                requests:
+                  cpu: 1m
+                  memory: 8Mi
+                limits:
+                  memory: 32Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop:
+                    - ALL
           volumes:
             - name: ca
               secret:
@@ -1023,8 +1045,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1038,8 +1060,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-1.1.0
-        app.kubernetes.io/version: 1.1.0
+        helm.sh/chart: caramelo-1.2.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1052,8 +1074,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.1.0
-            app.kubernetes.io/version: 1.1.0
+            helm.sh/chart: caramelo-1.2.0
+            app.kubernetes.io/version: 1.2.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1149,8 +1171,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1192,8 +1214,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
-    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.2.0
+    helm.sh/chart: caramelo-1.2.0
     release: prometheus
 spec:
   groups:
@@ -1228,8 +1250,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
-    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.2.0
+    helm.sh/chart: caramelo-1.2.0
     release: prometheus
 spec:
   selector:
@@ -1266,8 +1288,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
-    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.2.0
+    helm.sh/chart: caramelo-1.2.0
     release: prometheus
 spec:
   groups:
@@ -1538,6 +1560,15 @@ spec:
             summary: '{{ $value }} tasks of {{ $labels.service }} wait for a connection to PostgreSQL'
             description: All connections of its pool have been in use for five minutes.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelopoolexhausted
+        - alert: CarameloReplicaWarning
+          expr: max by (namespace, service, part) (caramelo_warning) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.service }} works, but needs attention: {{ $labels.part }}'
+            description: Work can stop at the next reconnection, or data can be lost. Run `bookings health` to see the cause.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#carameloreplicawarning
         - alert: CarameloServiceDown
           expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
           for: 2m
@@ -1587,8 +1618,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.1.0
-    helm.sh/chart: caramelo-1.1.0
+    app.kubernetes.io/version: 1.2.0
+    helm.sh/chart: caramelo-1.2.0
     release: prometheus
 spec:
   selector:
@@ -1616,8 +1647,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1668,8 +1699,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1732,8 +1763,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1782,8 +1813,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1838,8 +1869,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1893,8 +1924,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1943,8 +1974,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2000,8 +2031,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2033,8 +2064,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2127,8 +2158,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2165,8 +2196,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2188,8 +2219,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2221,8 +2252,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2237,6 +2268,7 @@ spec:
     - name: ops
       port: 80
       targetPort: ops
+  sessionAffinity: ClientIP
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -2244,8 +2276,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2274,8 +2306,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2302,8 +2334,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2418,8 +2450,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2443,7 +2475,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2609,8 +2641,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2624,8 +2656,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2646,8 +2678,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2671,7 +2703,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2823,8 +2855,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2838,8 +2870,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2860,8 +2892,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2885,7 +2917,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3044,8 +3076,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3059,8 +3091,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3081,8 +3113,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3105,7 +3137,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3271,8 +3303,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3286,8 +3318,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3308,8 +3340,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3333,7 +3365,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3497,8 +3529,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3512,8 +3544,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3534,8 +3566,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3559,7 +3591,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3716,8 +3748,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3731,8 +3763,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3753,8 +3785,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3778,7 +3810,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.1.0
+        app.kubernetes.io/version: 1.2.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -4011,8 +4043,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4026,8 +4058,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.1.0
-    app.kubernetes.io/version: 1.1.0
+    helm.sh/chart: caramelo-1.2.0
+    app.kubernetes.io/version: 1.2.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
