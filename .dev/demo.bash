@@ -24,9 +24,11 @@ demo_command() {
         temporary=''
         print_addresses "$folder"
         say "" "The timetable and the received mails are in ${folder#"$root/"}." \
-            "The demo is left running; ./dev down ends it and deletes its data."
+            "The demo is left running; ./dev down ends it and deletes its data." \
+            "Watch its services on the health page: $(page_of "$folder" stats)health"
     else
-        say "" "To look around in it next time: ./dev demo --keep. To book yourself: ./dev up"
+        say "" "To look around in it next time: ./dev demo --keep. To book yourself: ./dev up" \
+            "To watch a takeover on the health page: ./dev up --replicas 2, then ./dev kill pricing"
         step "Stopping everything and removing ${folder#"$root/"}"
     fi
     if [[ -n $open ]]; then

@@ -1,8 +1,16 @@
 # The commands that run the system: up and down, and those that show what is running.
 
 up_command() {
-    local release='' configuration=debug folder=$local/up
-    read_flags up release "$@"
+    local release='' configuration=debug folder=$local/up replicas=1
+    while (($#)); do
+        case $1 in
+            --replicas) set -- "$1=${2:-}" "${@:3}" && continue ;;
+            --replicas=*) replicas=${1#*=} ;;
+            *) read_flags up release "$1" ;;
+        esac
+        shift
+    done
+    [[ $replicas == [12] ]] || wrong_usage "--replicas is 1 or 2"
     if [[ -n $release ]]; then configuration=release; fi
     CARAMELO_TARGETS=services setup_and_fetch
     lock_folder "$folder"
@@ -17,7 +25,7 @@ up_command() {
     export_servers "$folder"
     curl -fsS --noproxy '*' -u guest:guest -H 'Content-Type: application/json' \
         --data-binary "@$root/helm/caramelo/files/policies.json" "$ADMIN_URL/api/definitions"
-    start_services "$folder" "$configuration"
+    start_services "$folder" "$configuration" "$replicas"
     # `swift test` gets servers of its own, so that no test can touch the data of the running system.
     "$servers" start "$folder/tests" postgres
     "$servers" start "$folder/tests" redis
@@ -82,23 +90,37 @@ status_command() {
         [[ -e $folder/port ]] || continue
         say "$bold${folder#"$root/"}$plain"
         "$servers" status "$folder" || true
-        for name in "${SERVICES[@]}"; do
+        for name in $(replicas_in "$folder"); do
             state=stopped
             if alive "$folder/services/$name" >/dev/null; then
                 state="${red}running, not ready$plain"
                 if is_ready "$folder" "$name"; then state=ready; fi
                 state+=", port $(<"$folder/services/$name.port")"
             fi
-            printf '%-17s %s\n' "$name" "$state"
+            printf '%-18s %s\n' "$name" "$state"
         done
     done
     [[ -n ${state:-} ]] || say "Nothing runs here; ./dev up starts it."
+}
+
+cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$1/stat"; }
+
+# Prints the replica of service $2 in folder $1 that does the work, so that the other replica must take over. The first
+# replica of stats is spared, because it serves the health page.
+replica_to_kill() {
+    local first second lead
+    second=$(alive "$1/services/$2.2") || { echo "$2" && return; }
+    if [[ $2 == stats ]] || ! first=$(alive "$1/services/$2"); then echo "$2.2" && return; fi
+    lead=$(($(cpu_ticks "$second") - $(cpu_ticks "$first")))
+    sleep 1
+    if (($(cpu_ticks "$second") - $(cpu_ticks "$first") > lead)); then echo "$2.2"; else echo "$2"; fi
 }
 
 kill_command() {
     local name=${1:-} seconds=${2:-15} folder=$local/up pid
     [[ " ${SERVICES[*]} " == *" $name "* && $name != *' '* && $seconds =~ ^[0-9]+$ && $# -le 2 ]] ||
         wrong_usage "kill needs a service (${SERVICES[*]}), and takes a number of seconds"
+    name=$(replica_to_kill "$folder" "$name")
     pid=$(alive "$folder/services/$name") || die "$name is not running; start it with ./dev up"
     lock_folder "$folder"
     kill -KILL "$pid"

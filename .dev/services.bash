@@ -1,5 +1,5 @@
 # The services on this machine. A folder keeps what belongs to one set of them: `env` has the servers' addresses,
-# `services` a record and a port for each service, `logs` their logs.
+# `services` a record and a port for each replica, `logs` their logs. A second replica is named SERVICE.2.
 
 mapfile -t SERVICES < <("$root/.dev/list-services")
 readonly SERVICES
@@ -29,8 +29,25 @@ choose_http_port() {
     echo "$port"
 }
 
+replicas_in() {
+    local name
+    for name in "${SERVICES[@]}"; do
+        echo "$name"
+        if [[ -e $1/services/$name.2.port ]]; then echo "$name.2"; fi
+    done
+}
+
+# Gives a free port to each second replica in folder $1 that has none.
+add_second_replicas() {
+    local name port=$((FIRST_HTTP_PORT + 99))
+    for name in "${SERVICES[@]}"; do
+        while in_use $((++port)); do :; done
+        [[ -e $1/services/$name.2.port ]] || echo "$port" >"$1/services/$name.2.port"
+    done
+}
+
 # Starts the services that are not running yet, with the servers that the environment names, and waits until all are
-# ready: start_services FOLDER CONFIGURATION
+# ready: start_services FOLDER CONFIGURATION [REPLICAS]
 start_services() {
     local folder=$1 configuration=$2 index name port token
     mkdir -p "$folder/services" "$folder/logs"
@@ -43,18 +60,19 @@ start_services() {
         if alive "$folder/services/$name" >/dev/null; then continue; fi
         choose_http_port "$folder" "$index" >"$folder/services/$name.port"
     done
-    for name in "${SERVICES[@]}"; do
+    if ((${3:-1} == 2)); then add_second_replicas "$folder"; fi
+    for name in $(replicas_in "$folder"); do
         if alive "$folder/services/$name" >/dev/null; then continue; fi
         port=$(<"$folder/services/$name.port")
         # The statistics page is read-only, so this machine may read it without a token.
-        token=$([[ $name == stats ]] || cat "$folder/admin-token")
+        token=$([[ ${name%.2} == stats ]] || cat "$folder/admin-token")
         FIGURES_PAGE_URL=$(page_of "$folder" stats) LETTERS_PAGE_URL=$(page_of "$folder" dead-letter) HTTP_HOST=127.0.0.1 \
             HTTP_PORT=$port HTTP_ADMIN_TOKEN=$token \
-            launch "$folder/services/$name" "$folder/logs/$name.log" "$root/.build/$configuration/$name"
+            launch "$folder/services/$name" "$folder/logs/$name.log" "$root/.build/$configuration/${name%.2}"
         # Otherwise bash prints the whole command if the service is killed.
         disown "$!" 2>/dev/null || true
     done
-    for name in "${SERVICES[@]}"; do wait_until_ready "$folder" "$name"; done
+    for name in $(replicas_in "$folder"); do wait_until_ready "$folder" "$name"; done
 }
 
 page_of() {
@@ -85,7 +103,7 @@ any_service_runs() {
 end_services() {
     local name pid enders=()
     # Only the demo has a mailbox.
-    for name in "${SERVICES[@]}" mailbox; do
+    for name in $(replicas_in "$1") mailbox; do
         pid=$(alive "$1/services/$name") || continue
         { end_process "$pid" TERM 15 || echo "dev: $name did not stop within 15 s and was killed" >&2; } &
         enders+=($!)
