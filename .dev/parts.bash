@@ -82,7 +82,13 @@ test_modules() {
     swift_tests '^SmokeTests\.' && return "$status"
 }
 
-test_without_servers() { env -i PATH="$PATH" "${SWIFT_TESTS[@]}" --quiet; }
+# Runs in a clone of the last commit, because the flags of ./dev would cause a full rebuild of .build.
+test_plain_swift() (
+    local clone=$local/plain-swift
+    rm -rf "$clone" && git clone --quiet "$root" "$clone" && cd "$clone" || return
+    unset "${!CARAMELO_@}"
+    swift build && swift test && rm -rf "$clone"
+)
 
 # Runs the Swift tests whose ids match one of the regular expressions $@.
 swift_tests() { swift_test --filter "$(IFS='|' && echo "$*")"; }

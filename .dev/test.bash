@@ -57,7 +57,7 @@ read_test_options() {
         names=(edit)
     fi
     if is_strict && [[ -n $debug ]]; then
-        wrong_usage "the release tier and the long searches test release builds: leave --debug out"
+        wrong_usage "the release tier and the long tests test release builds: leave --debug out"
     fi
     [[ -n $(for_each_part print_part) ]] || wrong_usage "that tier has no part of that group; see ./dev test --list"
 }
@@ -75,7 +75,7 @@ for_each_part() {
     for name in "${names[@]}"; do
         if [[ " ${TIERS[*]} " == *" $name "* ]]; then has_tier=1; else has_group=1; fi
     done
-    # Scripts select the long searches of a group with `release GROUP` too.
+    # Scripts select the long tests of a group with `release GROUP` too.
     if [[ -n $has_group ]] && is_named release; then local names=("${names[@]}" long); fi
     if ((${#filters[@]})); then
         part ci filtered debug tests,integration,power,pika "${filters[*]}" with_servers swift_tests "${filters[@]}"
@@ -97,7 +97,7 @@ part() {
 
 part_has() { [[ ,$part_needs, == *,$1,* ]]; }
 
-# A part that needs the nodes skips steps outside its own cluster, and a skip fails the long searches.
+# A part that needs the nodes skips steps outside its own cluster, and a skip fails the long tests.
 part_accepts_kubeconfig() { part_has kubernetes && ! { part_has nodes && is_named long; }; }
 
 print_part() { printf '%-16s %-8s %s\n' "$part_group" "$part_tier" "$part_title"; }

@@ -2,19 +2,19 @@
 #
 #   part TIER GROUP PROGRAMS NEEDS TITLE COMMAND...
 #
-# TIER is `edit` (plain `./dev test`), `ci`, `release`, or `long` for the long searches. GROUP is a name by which
+# TIER is `edit` (plain `./dev test`), `ci`, `release`, or `long` for the long tests. GROUP is a name by which
 # `./dev test GROUP` selects parts. PROGRAMS is the build of the services under test. Outside the first tier it is
 # `debug` only if the part needs crash points (the fault `gaps`) or runs no service. needs.bash defines the NEEDS, and
 # parts.bash most of the commands.
 #
 # A check runs once for each configuration that can change its result. The three tiers cover the oldest and the newest
-# supported servers, and the long searches cover the versions between them.
+# supported servers, and the long tests cover the versions between them.
 
 declare_parts() {
     declare_edit_tier
     declare_ci_tier
     declare_release_tier
-    declare_long_searches
+    declare_long_tests
 }
 
 declare_edit_tier() {
@@ -95,8 +95,8 @@ declare_release_tier() {
         test_kubernetes --production
 }
 
-declare_long_searches() {
-    part long tools debug tests,mail "swift test without servers" test_without_servers
+declare_long_tests() {
+    part long swift none libraries "Plain swift build and swift test" test_plain_swift
     part long tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
     part long tools debug broken,pika "The verifier finds broken services" python_tests Chaos
     part long optimised release tests "10,000 random commands, and three times as many forecasts" \
@@ -119,6 +119,10 @@ declare_long_searches() {
         with CARAMELO_SERVERS_RELEASE=trixie with_servers swift_tests '^IntegrationTests\.'
     part long servers release root,pika "Broker setup with the broker of trixie" \
         with CARAMELO_SERVERS_RELEASE=trixie python_tests Broker
+    part long valkey release root,tests "The statistics with Valkey" \
+        with CARAMELO_REDIS_SERVER=valkey-server with_servers swift_tests "$(tests_in Statistics)" '^StatsTests\.'
+    part long valkey release root "A killed, restarted and emptied Valkey" with CARAMELO_REDIS_SERVER=valkey-server \
+        chaos --seconds 40 --rate 100 --faults redis-killed,redis-restarted,redis-wiped
     local debian
     for debian in $(later_debians); do
         part long package release root,artifacts "The Debian package and the commands in an empty $debian" \

@@ -32,6 +32,8 @@ jobs:
           persist-credentials: false
           # The upgrade by apt starts from the previous release's commit.
           fetch-depth: 0
+      # ./dev publish needs this file, so fail before the builds.
+      - run: git ls-files --error-unmatch Package.resolved
       - run: ./dev release
       - run: ./dev test release package
       - run: ./dev publish "$GITHUB_REF_NAME" "ghcr.io/$GITHUB_REPOSITORY"

@@ -1,4 +1,4 @@
-# Each push runs the first two tiers of `./dev test` in one job, which builds once. The long searches run weekly or on
+# Each push runs the first two tiers of `./dev test` in one job, which builds once. The long tests run weekly or on
 # request, with one job for each group. The Kubernetes checks run in kind, because their own cluster needs cgroups v1.
 # Two groups are left out: `kubernetes-ha` needs that cluster, and `compose` needs Swift and Docker on one machine.
 name: Test
@@ -53,23 +53,23 @@ jobs:
           # The checks of the releases read their commits.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      # The long searches use the build that the latest push has saved. Package.resolved is not cached, so that the
-      # tests use the same versions of the Swift packages as a release: the committed versions, or else the newest.
+      # The long tests use the build that the latest push has saved. Until Package.resolved is committed, the
+      # cache also keeps the versions of the Swift packages.
       - if: matrix.group != 'containers'
         id: cache
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v5
         with:
           path: .build
           key: swift-6.3-${{ hashFiles('Package.swift') }}-${{ github.sha }}
           restore-keys: swift-6.3-${{ hashFiles('Package.swift') }}-
       - if: matrix.group == 'ci'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - if: matrix.group == 'ci'
         run: .ci/run
       - if: matrix.group == 'ci' && github.event_name == 'push'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: .build
           key: ${{ steps.cache.outputs.cache-primary-key }}
@@ -78,7 +78,7 @@ jobs:
           GROUP: ${{ matrix.group }}
         run: ./dev test long "$GROUP"
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: logs-${{ matrix.group }}
           path: .local/*-logs
@@ -93,7 +93,7 @@ jobs:
       options: --init
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: .build
           key: swift-6.2-${{ hashFiles('Package.swift') }}

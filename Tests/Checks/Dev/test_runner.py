@@ -149,7 +149,7 @@ def test_missing_kubeconfig_is_refused_before_any_part(dev_test):
     assert "there is no file 'missing'" in output
 
 
-def test_long_searches_use_the_given_cluster_and_image_only_for_keda(deployments, checkout):
+def test_long_tests_use_the_given_cluster_and_image_only_for_keda(deployments, checkout):
     config = (checkout / "helm/config").resolve()
     others = "long kubernetes-ha kubernetes-ipv6 containers"
     command, keda = f"{others} kubernetes-keda --kubeconfig {config}", f"--keda {config} caramelo:check"
