@@ -1,5 +1,5 @@
 # The whole system in containers:
-#   docker compose up --wait                                 # in a checkout, this first builds the image
+#   docker compose up --wait                                 # in a clone, this first builds the image
 #   docker compose run --rm bookings --help                  # docs/integrating/first-booking.md books a seat
 #   docker compose up --wait --scale pricing=3
 #   docker compose run --rm chaos                            # verifies the guarantees while you kill services
@@ -17,7 +17,7 @@ x-logging: &logging
   options: {max-size: 20m, max-file: "5"}
 
 x-service: &service
-  image: ${CARAMELO_IMAGE:-caramelo:1.1.0}
+  image: ${CARAMELO_IMAGE:-caramelo:1.2.0}
   restart: unless-stopped
   logging: *logging
   read_only: true

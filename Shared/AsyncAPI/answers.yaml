@@ -571,7 +571,7 @@ queryHealthBookingIntakeAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.booking-intake.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.booking-intake.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -583,7 +583,7 @@ queryHealthStatsAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.stats.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.stats.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -595,7 +595,7 @@ queryHealthNotifierAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.notifier.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.notifier.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -607,7 +607,7 @@ queryHealthDeadLetterAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.dead-letter.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.dead-letter.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -619,7 +619,7 @@ queryHealthPricingAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.pricing.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.pricing.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -631,7 +631,7 @@ queryHealthCandyAccountingAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.candy-accounting.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.candy-accounting.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
@@ -643,7 +643,7 @@ queryHealthAssistantAnswer:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.assistant.answer.json}
+  payload: {$ref: schemas/query.health.answer.json}
   bindings:
     amqp: {messageType: query.health.assistant.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}

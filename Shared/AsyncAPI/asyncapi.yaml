@@ -2,15 +2,15 @@
 asyncapi: 3.0.0
 info:
   title: Caramelo
-  version: 1.1.0
+  version: 1.2.0
   description: |
-    Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in the property
-    `user_id` and in place of `{publisher}`. A shop needs only the operations with the tag `shop`:
+    Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in place of
+    `{publisher}`. A shop needs only the operations with the tag `shop`:
 
-    1. Search with `query.flights`.
+    1. Search with `query.flights.{publisher}`.
     2. Hold the seats and the fare with `seats.hold.{publisher}`, and take the payment. If the payment fails, send
        `seats.release.{publisher}`.
-    3. Book one or more seats with `booking.group`. The reply contains the outcomes.
+    3. Book one or more seats with `booking.group.{publisher}`. The reply contains the outcomes.
     4. Show a trip with `query.trip.{publisher}`. Change it with `trip.change.{publisher}`, `trip.exchange.{publisher}`
        or `trip.cancel.{publisher}`.
     5. Consume later changes and cancellations from your queue `{publisher}.outcomes`, and reconcile with
@@ -111,9 +111,11 @@ components:
     deadLetterLine: {$ref: schemas/dead-letter.line.json}
 channels:
   bookingRequest: {$ref: channels.yaml#/bookingRequest}
+  bookingOwnRequest: {$ref: channels.yaml#/bookingOwnRequest}
   bookingCancel: {$ref: channels.yaml#/bookingCancel}
   bookingOwnCancel: {$ref: channels.yaml#/bookingOwnCancel}
   bookingGroup: {$ref: channels.yaml#/bookingGroup}
+  bookingOwnGroup: {$ref: channels.yaml#/bookingOwnGroup}
   bookingGroupCancel: {$ref: channels.yaml#/bookingGroupCancel}
   bookingOwnGroupCancel: {$ref: channels.yaml#/bookingOwnGroupCancel}
   bookingChange: {$ref: channels.yaml#/bookingChange}
@@ -137,10 +139,15 @@ channels:
   queryReport: {$ref: channels.yaml#/queryReport}
   queryOwnReport: {$ref: channels.yaml#/queryOwnReport}
   queryQuote: {$ref: channels.yaml#/queryQuote}
+  queryOwnQuote: {$ref: channels.yaml#/queryOwnQuote}
   queryDestination: {$ref: channels.yaml#/queryDestination}
+  queryOwnDestination: {$ref: channels.yaml#/queryOwnDestination}
   queryDestinations: {$ref: channels.yaml#/queryDestinations}
+  queryOwnDestinations: {$ref: channels.yaml#/queryOwnDestinations}
   queryFlight: {$ref: channels.yaml#/queryFlight}
+  queryOwnFlight: {$ref: channels.yaml#/queryOwnFlight}
   queryFlights: {$ref: channels.yaml#/queryFlights}
+  queryOwnFlights: {$ref: channels.yaml#/queryOwnFlights}
   queryCustomer: {$ref: channels.yaml#/queryCustomer}
   querySettled: {$ref: channels.yaml#/querySettled}
   queryAlike: {$ref: channels.yaml#/queryAlike}
@@ -247,17 +254,17 @@ channels:
   quarantines: {$ref: queues.yaml#/quarantines}
   retries: {$ref: queues.yaml#/retries}
 operations:
-  receiveQueryFlights:
+  receiveQueryOwnFlights:
     action: receive
-    channel: {$ref: '#/channels/queryFlights'}
-    summary: Search for flights by route, dates and free seats.
+    channel: {$ref: '#/channels/queryOwnFlights'}
+    summary: Search for flights by route, dates and free seats. Acts for one publisher.
     description: |-
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
       has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
       found only if the query names that destination.
     messages:
-    - {$ref: '#/channels/queryFlights/messages/queryFlights'}
+    - {$ref: '#/channels/queryOwnFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -269,7 +276,7 @@ operations:
   receiveSeatsOwnHold:
     action: receive
     channel: {$ref: '#/channels/seatsOwnHold'}
-    summary: Hold seats and fares while a customer pays. Limited to one publisher's data.
+    summary: Hold seats and fares while a customer pays. Acts for one publisher.
     description: The hold belongs to that publisher.
     messages:
     - {$ref: '#/channels/seatsOwnHold/messages/seatsHold'}
@@ -284,7 +291,7 @@ operations:
   receiveSeatsOwnRelease:
     action: receive
     channel: {$ref: '#/channels/seatsOwnRelease'}
-    summary: Release the unused seats of a hold. Limited to one publisher's data.
+    summary: Release the unused seats of a hold. Acts for one publisher.
     description: Other publishers' holds are not affected.
     messages:
     - {$ref: '#/channels/seatsOwnRelease/messages/seatsRelease'}
@@ -296,10 +303,10 @@ operations:
       - {$ref: '#/channels/replies/messages/seatsReleaseAnswer'}
     tags:
     - {$ref: '#/components/tags/shop'}
-  receiveBookingGroup:
+  receiveBookingOwnGroup:
     action: receive
-    channel: {$ref: '#/channels/bookingGroup'}
-    summary: 'Book several requests together: either all of them or none.'
+    channel: {$ref: '#/channels/bookingOwnGroup'}
+    summary: 'Book several requests together: either all of them or none. Acts for one publisher.'
     description: |-
       A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
       in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
@@ -312,7 +319,7 @@ operations:
       repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
       becomes a dead letter.
     messages:
-    - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
+    - {$ref: '#/channels/bookingOwnGroup/messages/bookingGroup'}
     bindings: {$ref: common.yaml#/operationBindings/command}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -324,7 +331,7 @@ operations:
   receiveQueryOwnTrip:
     action: receive
     channel: {$ref: '#/channels/queryOwnTrip'}
-    summary: Get all bookings of a trip. Limited to one publisher's data.
+    summary: Get all bookings of a trip. Acts for one publisher.
     description: Other trips get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnTrip/messages/queryTrip'}
@@ -339,7 +346,7 @@ operations:
   receiveTripOwnChange:
     action: receive
     channel: {$ref: '#/channels/tripOwnChange'}
-    summary: 'Change several bookings of a trip: either all of them or none. Limited to one publisher''s data.'
+    summary: 'Change several bookings of a trip: either all of them or none. Acts for one publisher.'
     description: Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`.
     messages:
     - {$ref: '#/channels/tripOwnChange/messages/tripChange'}
@@ -354,7 +361,7 @@ operations:
   receiveTripOwnExchange:
     action: receive
     channel: {$ref: '#/channels/tripOwnExchange'}
-    summary: Replace bookings of a trip with new bookings. Limited to one publisher's data.
+    summary: Replace bookings of a trip with new bookings. Acts for one publisher.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/tripOwnExchange/messages/tripExchange'}
@@ -369,7 +376,7 @@ operations:
   receiveTripOwnCancel:
     action: receive
     channel: {$ref: '#/channels/tripOwnCancel'}
-    summary: 'Cancel several bookings of a trip: either all of them or none. Limited to one publisher''s data.'
+    summary: 'Cancel several bookings of a trip: either all of them or none. Acts for one publisher.'
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/tripOwnCancel/messages/tripCancel'}
@@ -397,7 +404,7 @@ operations:
   receiveQueryOwnBookings:
     action: receive
     channel: {$ref: '#/channels/queryOwnBookings'}
-    summary: List bookings by booking number. Limited to one publisher's data.
+    summary: List bookings by booking number. Acts for one publisher.
     description: The name in the key overrides any publisher in the body.
     messages:
     - {$ref: '#/channels/queryOwnBookings/messages/queryBookings'}
@@ -412,7 +419,7 @@ operations:
   receiveQueryOwnHistory:
     action: receive
     channel: {$ref: '#/channels/queryOwnHistory'}
-    summary: Get the history of a booking. Limited to one publisher's data.
+    summary: Get the history of a booking. Acts for one publisher.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnHistory/messages/queryHistory'}
@@ -461,6 +468,43 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/bookingRequestAnswer'}
+  receiveBookingOwnRequest:
+    action: receive
+    channel: {$ref: '#/channels/bookingOwnRequest'}
+    summary: Request a booking. Acts for one publisher.
+    description: |-
+      The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
+      is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
+      duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
+      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
+
+      A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
+      `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
+      dead letter if it has no `reply_to`.
+
+      A rejection reports the first of these reasons that applies:
+
+      | reason | the request |
+      |---|---|
+      | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+      | `expired` | arrived after its `expires_at` |
+      | `unknown_destination` | names a destination that is not registered |
+      | `unknown_flight` | names a flight that is not scheduled |
+      | `flight_cancelled` | names a flight that was cancelled |
+      | `wrong_destination` | names a flight to a different destination |
+      | `flight_departed` | names a flight that has departed |
+      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
+      | `flight_full` | names a flight without a free seat |
+      | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
+      | `group` | belongs to a group in which another request cannot be booked |
+    messages:
+    - {$ref: '#/channels/bookingOwnRequest/messages/bookingRequest'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/bookingRequestAnswer'}
   receiveBookingCancel:
     action: receive
     channel: {$ref: '#/channels/bookingCancel'}
@@ -487,7 +531,7 @@ operations:
   receiveBookingOwnCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnCancel'}
-    summary: Cancel a booking. Limited to one publisher's data.
+    summary: Cancel a booking. Acts for one publisher.
     description: Other bookings get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnCancel/messages/bookingCancel'}
@@ -497,6 +541,29 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/bookingCancelAnswer'}
+  receiveBookingGroup:
+    action: receive
+    channel: {$ref: '#/channels/bookingGroup'}
+    summary: 'Book several requests together: either all of them or none.'
+    description: |-
+      A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
+      in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
+      `group`. After that, each booking is priced, confirmed, published and cancelled individually, and its
+      outcome includes the `group_id`. If `reply_to` is set, the reply is sent when all bookings have an
+      outcome.
+
+      Sending the same group again creates no further bookings, and returns the group's current state. The
+      group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
+      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
+      becomes a dead letter.
+    messages:
+    - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/bookingGroupAnswer'}
   receiveBookingGroupCancel:
     action: receive
     channel: {$ref: '#/channels/bookingGroupCancel'}
@@ -516,7 +583,7 @@ operations:
   receiveBookingOwnGroupCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnGroupCancel'}
-    summary: Cancel all bookings of a group. Limited to one publisher's data.
+    summary: Cancel all bookings of a group. Acts for one publisher.
     description: Other groups get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnGroupCancel/messages/bookingGroupCancel'}
@@ -560,7 +627,7 @@ operations:
   receiveBookingOwnChange:
     action: receive
     channel: {$ref: '#/channels/bookingOwnChange'}
-    summary: Correct a confirmed booking. Limited to one publisher's data.
+    summary: Correct a confirmed booking. Acts for one publisher.
     description: Other bookings get `not_found`. After departure, a new name also gets `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnChange/messages/bookingChange'}
@@ -589,7 +656,7 @@ operations:
   receiveBookingOwnComment:
     action: receive
     channel: {$ref: '#/channels/bookingOwnComment'}
-    summary: Store a passenger's comment. Limited to one publisher's data.
+    summary: Store a passenger's comment. Acts for one publisher.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/bookingOwnComment/messages/bookingComment'}
@@ -792,7 +859,7 @@ operations:
   receiveQueryOwnBooking:
     action: receive
     channel: {$ref: '#/channels/queryOwnBooking'}
-    summary: Get a booking. Limited to one publisher's data.
+    summary: Get a booking. Acts for one publisher.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnBooking/messages/queryBooking'}
@@ -839,7 +906,7 @@ operations:
   receiveQueryOwnReport:
     action: receive
     channel: {$ref: '#/channels/queryOwnReport'}
-    summary: Get the statistics. Limited to one publisher's data.
+    summary: Get the statistics. Acts for one publisher.
     description: Separate statistics exist for the first 1,000 publishers. Others get `unavailable`.
     messages:
     - {$ref: '#/channels/queryOwnReport/messages/queryReport'}
@@ -865,6 +932,22 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryQuoteAnswer'}
+  receiveQueryOwnQuote:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnQuote'}
+    summary: Get the price of a booking without making it. Acts for one publisher.
+    description: |-
+      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
+      price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
+      destination gets `unknown_destination`.
+    messages:
+    - {$ref: '#/channels/queryOwnQuote/messages/queryQuote'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryQuoteAnswer'}
   receiveQueryDestination:
     action: receive
     channel: {$ref: '#/channels/queryDestination'}
@@ -872,6 +955,19 @@ operations:
     description: An unregistered destination gets `not_found`.
     messages:
     - {$ref: '#/channels/queryDestination/messages/queryDestination'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryDestinationAnswer'}
+  receiveQueryOwnDestination:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnDestination'}
+    summary: Get the current fare and taxes of a destination. Acts for one publisher.
+    description: An unregistered destination gets `not_found`.
+    messages:
+    - {$ref: '#/channels/queryOwnDestination/messages/queryDestination'}
     bindings: {$ref: common.yaml#/operationBindings/query}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -893,6 +989,21 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryDestinationsAnswer'}
+  receiveQueryOwnDestinations:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnDestinations'}
+    summary: List all destinations with their fares and taxes. Acts for one publisher.
+    description: |-
+      The reply also has the installation's currency and time zone. Destinations for tests, whose names begin
+      with `caramelo-test-`, are listed only with `include_tests`.
+    messages:
+    - {$ref: '#/channels/queryOwnDestinations/messages/queryDestinations'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryDestinationsAnswer'}
   receiveQueryFlight:
     action: receive
     channel: {$ref: '#/channels/queryFlight'}
@@ -906,6 +1017,36 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryFlightAnswer'}
+  receiveQueryOwnFlight:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnFlight'}
+    summary: Get a flight. Acts for one publisher.
+    description: The reply includes the price and the free seats. An unknown flight gets `not_found`.
+    messages:
+    - {$ref: '#/channels/queryOwnFlight/messages/queryFlight'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryFlightAnswer'}
+  receiveQueryFlights:
+    action: receive
+    channel: {$ref: '#/channels/queryFlights'}
+    summary: Search for flights by route, dates and free seats.
+    description: |-
+      To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+      `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
+      has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
+      found only if the query names that destination.
+    messages:
+    - {$ref: '#/channels/queryFlights/messages/queryFlights'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryFlightsAnswer'}
   receiveQueryCustomer:
     action: receive
     channel: {$ref: '#/channels/queryCustomer'}
@@ -1153,7 +1294,7 @@ operations:
   receiveQueryOwnSales:
     action: receive
     channel: {$ref: '#/channels/queryOwnSales'}
-    summary: List the sales and refunds of a period. Limited to one publisher's data.
+    summary: List the sales and refunds of a period. Acts for one publisher.
     description: The name in the key overrides any publisher in the body.
     messages:
     - {$ref: '#/channels/queryOwnSales/messages/querySales'}

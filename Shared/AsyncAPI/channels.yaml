@@ -5,6 +5,14 @@ bookingRequest:
   messages:
     bookingRequest: {$ref: requests.yaml#/bookingRequest}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+bookingOwnRequest:
+  address: booking.request.{publisher}
+  description: Like `booking.request`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    bookingRequest: {$ref: requests.yaml#/bookingRequest}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingCancel:
   address: booking.cancel
   description: Cancel a booking.
@@ -13,8 +21,7 @@ bookingCancel:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnCancel:
   address: booking.cancel.{publisher}
-  description: Like `booking.cancel`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `booking.cancel`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -26,6 +33,14 @@ bookingGroup:
   messages:
     bookingGroup: {$ref: requests.yaml#/bookingGroup}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+bookingOwnGroup:
+  address: booking.group.{publisher}
+  description: Like `booking.group`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    bookingGroup: {$ref: requests.yaml#/bookingGroup}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingGroupCancel:
   address: booking.group_cancel
   description: Cancel all bookings of a group.
@@ -34,8 +49,7 @@ bookingGroupCancel:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnGroupCancel:
   address: booking.group_cancel.{publisher}
-  description: Like `booking.group_cancel`, with a publisher's name at the end. The message applies only to that publisher's
-    data, regardless of its body.
+  description: Like `booking.group_cancel`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -49,8 +63,7 @@ bookingChange:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnChange:
   address: booking.change.{publisher}
-  description: Like `booking.change`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `booking.change`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     bookingChange: {$ref: requests.yaml#/bookingChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -64,8 +77,7 @@ bookingComment:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnComment:
   address: booking.comment.{publisher}
-  description: Like `booking.comment`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `booking.comment`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     bookingComment: {$ref: requests.yaml#/bookingComment}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -109,8 +121,7 @@ seatsHold:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 seatsOwnHold:
   address: seats.hold.{publisher}
-  description: Like `seats.hold`, with a publisher's name at the end. The message applies only to that publisher's data, regardless
-    of its body.
+  description: Like `seats.hold`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     seatsHold: {$ref: requests.yaml#/seatsHold}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -124,8 +135,7 @@ seatsRelease:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 seatsOwnRelease:
   address: seats.release.{publisher}
-  description: Like `seats.release`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `seats.release`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     seatsRelease: {$ref: requests.yaml#/seatsRelease}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -145,8 +155,7 @@ queryBooking:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnBooking:
   address: query.booking.{publisher}
-  description: Like `query.booking`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `query.booking`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -160,8 +169,7 @@ queryBookings:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnBookings:
   address: query.bookings.{publisher}
-  description: Like `query.bookings`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `query.bookings`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     queryBookings: {$ref: requests.yaml#/queryBookings}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -175,8 +183,7 @@ queryReport:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnReport:
   address: query.report.{publisher}
-  description: Like `query.report`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `query.report`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     queryReport: {$ref: requests.yaml#/queryReport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -188,30 +195,70 @@ queryQuote:
   messages:
     queryQuote: {$ref: requests.yaml#/queryQuote}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnQuote:
+  address: query.quote.{publisher}
+  description: Like `query.quote`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryQuote: {$ref: requests.yaml#/queryQuote}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryDestination:
   address: query.destination
   description: Get the current fare and taxes of a destination.
   messages:
     queryDestination: {$ref: requests.yaml#/queryDestination}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnDestination:
+  address: query.destination.{publisher}
+  description: Like `query.destination`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryDestination: {$ref: requests.yaml#/queryDestination}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryDestinations:
   address: query.destinations
   description: List all destinations with their fares and taxes.
   messages:
     queryDestinations: {$ref: requests.yaml#/queryDestinations}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnDestinations:
+  address: query.destinations.{publisher}
+  description: Like `query.destinations`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryDestinations: {$ref: requests.yaml#/queryDestinations}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryFlight:
   address: query.flight
   description: Get a flight.
   messages:
     queryFlight: {$ref: requests.yaml#/queryFlight}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnFlight:
+  address: query.flight.{publisher}
+  description: Like `query.flight`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryFlight: {$ref: requests.yaml#/queryFlight}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryFlights:
   address: query.flights
   description: Search for flights by route, dates and free seats.
   messages:
     queryFlights: {$ref: requests.yaml#/queryFlights}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnFlights:
+  address: query.flights.{publisher}
+  description: Like `query.flights`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryFlights: {$ref: requests.yaml#/queryFlights}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryCustomer:
   address: query.customer
   description: Get a customer's loyalty points and number of bookings.
@@ -270,8 +317,7 @@ queryHistory:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnHistory:
   address: query.history.{publisher}
-  description: Like `query.history`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `query.history`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     queryHistory: {$ref: requests.yaml#/queryHistory}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -304,8 +350,7 @@ tripChange:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnChange:
   address: trip.change.{publisher}
-  description: Like `trip.change`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `trip.change`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     tripChange: {$ref: requests.yaml#/tripChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -319,8 +364,7 @@ tripCancel:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnCancel:
   address: trip.cancel.{publisher}
-  description: Like `trip.cancel`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `trip.cancel`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     tripCancel: {$ref: requests.yaml#/tripCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -334,8 +378,7 @@ tripExchange:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnExchange:
   address: trip.exchange.{publisher}
-  description: Like `trip.exchange`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `trip.exchange`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     tripExchange: {$ref: requests.yaml#/tripExchange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -349,8 +392,7 @@ queryTrip:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnTrip:
   address: query.trip.{publisher}
-  description: Like `query.trip`, with a publisher's name at the end. The message applies only to that publisher's data, regardless
-    of its body.
+  description: Like `query.trip`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     queryTrip: {$ref: requests.yaml#/queryTrip}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -364,8 +406,7 @@ querySales:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnSales:
   address: query.sales.{publisher}
-  description: Like `query.sales`, with a publisher's name at the end. The message applies only to that publisher's data,
-    regardless of its body.
+  description: Like `query.sales`, but acts for the named publisher, and reaches no other publisher's bookings.
   messages:
     querySales: {$ref: requests.yaml#/querySales}
   bindings: {$ref: common.yaml#/channelBindings/bookings}

@@ -13,7 +13,7 @@ bookingIntakeRequestsQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [booking.request, booking.cancel]
+      routingKeys: [booking.request, booking.request.*, booking.cancel]
   messages:
     bookingRequest: {$ref: requests.yaml#/bookingRequest}
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
@@ -31,7 +31,7 @@ bookingIntakeGroupsQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [booking.group, booking.group_cancel]
+      routingKeys: [booking.group, booking.group.*, booking.group_cancel]
   messages:
     bookingGroup: {$ref: requests.yaml#/bookingGroup}
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
@@ -67,7 +67,7 @@ bookingIntakeListsQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.bookings, query.bookings.*, query.flights]
+      routingKeys: [query.bookings, query.bookings.*, query.flights, query.flights.*]
   messages:
     queryBookings: {$ref: requests.yaml#/queryBookings}
     queryFlights: {$ref: requests.yaml#/queryFlights}
@@ -137,7 +137,8 @@ bookingIntakeQueriesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.booking, query.quote, query.destination, query.destinations, query.flight, query.customer, query.settled]
+      routingKeys: [query.booking, query.quote, query.quote.*, query.destination, query.destination.*, query.destinations,
+        query.destinations.*, query.flight, query.flight.*, query.customer, query.settled]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryQuote: {$ref: requests.yaml#/queryQuote}

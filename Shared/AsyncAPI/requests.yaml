@@ -572,7 +572,7 @@ queryHealthBookingIntake:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.booking-intake.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.booking-intake, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -584,7 +584,7 @@ queryHealthStats:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.stats.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.stats, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -596,7 +596,7 @@ queryHealthNotifier:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.notifier.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.notifier, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -608,7 +608,7 @@ queryHealthDeadLetter:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.dead-letter.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.dead-letter, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -620,7 +620,7 @@ queryHealthPricing:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.pricing.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.pricing, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -632,7 +632,7 @@ queryHealthCandyAccounting:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.candy-accounting.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.candy-accounting, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
@@ -644,7 +644,7 @@ queryHealthAssistant:
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
-  payload: {$ref: schemas/query.health.assistant.json}
+  payload: {$ref: schemas/query.health.json}
   bindings:
     amqp: {messageType: query.health.assistant, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}

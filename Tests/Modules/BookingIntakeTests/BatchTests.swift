@@ -208,7 +208,7 @@ struct BatchTests {
             for request in requests { try await intake.book(request) }
             let commands = requests.enumerated().map { index, request in
                 var command = index < 6 ? request.renaming("Ana") : request.command("booking.cancel.tests")
-                command.message.appID = index.isMultiple(of: 2) ? "even" : "odd"
+                command.message.userID = index.isMultiple(of: 2) ? "even" : "odd"
                 return command
             }
             _ = try await intake.handle(commands)
@@ -216,7 +216,7 @@ struct BatchTests {
             #expect(try await intake.selectInt("SELECT count(DISTINCT (xmin::text, cmin::text)) FROM bookings") == 2)
             let authors = """
                 SELECT count(*) FROM bookings LEFT JOIN booking_changes ON booking_number = number
-                WHERE coalesce(cancelled_by, by) = CASE number % 2 WHEN 1 THEN 'even' ELSE 'odd' END || ' (unverified)'
+                WHERE coalesce(cancelled_by, by) = CASE number % 2 WHEN 1 THEN 'even' ELSE 'odd' END
                 """
             #expect(try await intake.selectInt(authors) == 12)
         }

@@ -37,12 +37,14 @@ struct PassengerFieldTests {
             #expect(changed[keyPath: field.inOutcome] == value)
             #expect(events.first?.booking[keyPath: field.inOutcome] == (field.isPublished ? value : nil))
 
-            let mailedRows = try await intake.store.run("SELECT FROM booking_changes WHERE \(BookingStore.isMailedChange)")
+            let mailedRows = try await intake.store.run(
+                "SELECT FROM booking_changes WHERE \(BookingStore.isMailedChange)")
             #expect(events.contains { $0.isMailed } == isMailed && mailedRows.isEmpty != isMailed)
 
             let step = try #require(try await intake.history(request).steps.last)
             let formatter = HistoryFormatter(language: .english, clock: try LocalClock(timeZone: "UTC"))
-            #expect(formatter.details(from: step.before, to: step.after).joined().contains(formatter.languageName(value)))
+            #expect(
+                formatter.details(from: step.before, to: step.after).joined().contains(formatter.languageName(value)))
 
             // The library copies the field. If a request omits the field, booking-intake copies it.
             let copy = try #require(BookingRequest(requestID: "copy", copying: changed))

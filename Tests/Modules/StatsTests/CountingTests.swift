@@ -4,6 +4,8 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
+@testable import CarameloStats
+
 @Suite("Handlers of stats", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct CountingTests {
     private enum Kind { case confirmed, cancelled, candies, replayed }

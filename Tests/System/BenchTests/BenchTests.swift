@@ -151,7 +151,8 @@ struct BenchTests {
     private func checkCleanUp(_ system: TestSystem) async throws {
         #expect(try await system.bookings("status <> 'cancelled'") == 0)
         #expect(try await system.stored("SELECT count(*) FROM flights") > 0)
-        #expect(try await system.stored("SELECT count(*) FROM flights WHERE cancelled_at IS NULL OR seats_taken > 0") == 0)
+        #expect(
+            try await system.stored("SELECT count(*) FROM flights WHERE cancelled_at IS NULL OR seats_taken > 0") == 0)
     }
 
     @Test(
