@@ -56,6 +56,17 @@ holds() {
     jq -e --slurp "$1" >/dev/null
 }
 
+# exported ARGUMENT...: prints the CSV file of a `bookings` command as one JSON object for each row, including the
+# headings. The keys are the columns' positions, so only a new last column counts as an addition.
+exported() {
+    rm -f exported.csv
+    bookings "$@" --output exported.csv >&2 || return
+    python3 -c '
+import csv, json
+for row in csv.reader(open("exported.csv", encoding="utf-8-sig", newline="")):
+    print(json.dumps(dict(enumerate(row, 1))))'
+}
+
 # Books until `bookings watch` has printed something, since it doesn't say when it listens. Then ends it by Ctrl-C.
 watch_bookings() {
     local watcher
