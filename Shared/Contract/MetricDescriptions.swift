@@ -10,6 +10,7 @@ package enum MetricDescriptions {
 
         "caramelo.background_failures": "Consecutive failures of a background job.",
         "caramelo.broker_blocked": "Whether the broker blocks this connection because of an alarm.",
+        "caramelo.warning": "Whether the replica has a warning about this part.",
         "caramelo.dead_lettered.messages": "Messages that this service dead-lettered.",
         "caramelo.dropped.replies": "Replies that could not be sent.",
         "caramelo.ignored.fields": "Unknown fields in commands and queries, which were ignored.",

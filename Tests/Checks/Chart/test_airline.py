@@ -43,13 +43,13 @@ def test_wrong_values_are_refused(helm, values):
 
 
 def _settings(objects: list) -> dict:
-    """The sorted variables of this check, by the name of each container that has Caramelo's image."""
+    """The sorted variables of this check, by the name of each container that runs a Caramelo program."""
     found = {}
     for item in objects:
         spec = item.get("spec", {})
         spec = spec.get("jobTemplate", {}).get("spec", spec)
         for container in spec.get("template", {}).get("spec", spec).get("containers", []):
-            if "caramelo:" in container["image"]:
+            if "caramelo:" in container["image"] and container["name"] != "report":
                 found[container["name"]] = sorted((variable["name"], variable["value"]) for variable in container["env"]
                                                   if variable["name"] in SHARED | OF_INTAKE)
     return found

@@ -93,7 +93,7 @@ def test_sizing_page_has_the_numbers_of_the_chart():
 
 
 def _section(values: dict, folder=chart.CHART) -> str:
-    """The part of the notes that the command on the production page prints."""
+    """The part of the notes about connections."""
     (section,) = re.findall(r"^Connections.*?\n\n", chart.notes(values, folder), re.DOTALL | re.MULTILINE)
     return section
 

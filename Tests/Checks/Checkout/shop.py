@@ -13,7 +13,9 @@ pika = pytest.importorskip("pika", reason="python3-pika is not installed")
 
 class Shop:
     def __init__(self, url):
-        self.connection = pika.BlockingConnection(pika.URLParameters(f"{url}?heartbeat=0"))
+        parameters = pika.URLParameters(url)
+        parameters.heartbeat = 0
+        self.connection = pika.BlockingConnection(parameters)
         self.channel = self.connection.channel()
         self.channel.confirm_delivery()
         self.replies = {}

@@ -19,6 +19,8 @@ def test_examples_and_ledger(client):
     for path, body in CONTRACT.examples("trip.exchange").items():
         answer = client.ask("trip.exchange", body)
         assert [line["status"] for line in answer.get("bookings", [])] == ["confirmed"], path
+        # The example's hold does not exist, which only the first reply says.
+        assert answer.pop("ignored", []) == (["requests[0].hold_id"] if "hold_id" in body["requests"][0] else [])
         assert client.ask("trip.exchange", body) == answer, path
         old = client.assert_answer("query.booking", {"request_id": body["requests"][0]["replaces"]}, reason="exchanged")
         client.assert_event("booking.cancelled", old)
