@@ -6,8 +6,8 @@ import CarameloTime
 extension BookingStore {
     /// The maximum number of entries on a page of bookings, flights, passengers or destinations.
     static let maxPageSize = 300
-    /// The maximum range of booking numbers that is scanned for one page, because only a few of very many bookings may
-    /// match the filter. Flight searches wait behind such a page.
+    /// The maximum number of bookings that are scanned for one page, because only a few of very many bookings may match
+    /// the filter. Flight searches wait behind such a page.
     private static let maxScan = 10_000
     /// A margin in seconds for the search by date. Booking numbers increase with time, except among concurrent
     /// transactions, and no transaction takes this long.
@@ -23,8 +23,7 @@ extension BookingStore {
             last = min(last, try await number(at: days.upperBound.advanced(bySeconds: Self.maxSkew)))
         }
         let after = max(query.after.flatMap { Int($0) } ?? 0, first)
-        let next = try await firstBooking(from: after + 1) ?? last
-        let end = min(last, next - 1 + Self.maxScan)
+        let end = try await endOfScan(after: after, last: last)
         let publisher = PostgresBinding(.text(query.publisher))
         let status = PostgresBinding(.text(query.status?.rawValue))
         let start = PostgresBinding(.time(days?.lowerBound))
@@ -49,6 +48,16 @@ extension BookingStore {
         }
         let reached = lines.count == Self.maxPageSize ? try rows[lines.count - 1].int("number") : end
         return BookingList(bookings: lines, next: reached < last ? "\(reached)" : nil)
+    }
+
+    /// The last number that a page covers. Bookings are counted, so that a gap in the numbers does not end the page.
+    private func endOfScan(after: Int, last: Int) async throws -> Int {
+        let rows = try await run(
+            """
+            SELECT number FROM bookings WHERE number > \(after) AND number <= \(last)
+            ORDER BY number OFFSET \(constant: Self.maxScan - 1) LIMIT 1
+            """)
+        return try rows.first?.int("number") ?? last
     }
 
     /// Binary search for the first booking stored at `time` or later. If there is no such booking, returns the number

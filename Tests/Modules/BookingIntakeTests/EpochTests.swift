@@ -114,12 +114,9 @@ struct EpochTests {
             try await intake.handle(SampleRequest().message)
             #expect(try await intake.store.gaps() == [NumberGap(first: 2, last: last - 1)] && last > 2_000_000_000_000)
 
-            let first = try await intake.ask(
+            let page = try await intake.ask(
                 RoutingKey.queryBookings, #"{"status": "confirmed"}"#, as: BookingList.self)
-            let second = try await intake.ask(
-                RoutingKey.queryBookings, #"{"status": "confirmed", "after": "\#(first.next ?? "")"}"#,
-                as: BookingList.self)
-            #expect(first.bookings.count == 1 && second.bookings.count == 1 && second.next == nil)
+            #expect(page.bookings.count == 2 && page.next == nil)
             #expect(try await intake.store.health(timeout: .hang).pending?.count == 1)
             #expect(try await intake.store.stuck(from: 0, olderThan: .seconds(-60)).map(\.number) == [last + 1])
             #expect(try await intake.store.lowestPending(from: 0) == last + 1 - 10_000)
