@@ -129,7 +129,9 @@ enum Fault: String, CaseIterable, Sendable {
         let shortest = length.lowerBound
         // Only a long cut distinguishes a replica that requeues its messages from a replica that keeps them.
         let isAlwaysLong = self == .cutOff
-        let longest = max(shortest, min(length.upperBound, seconds / (isAlwaysLong ? 10 : 16)))
+        // The servers' lane has the most faults, which must all fit into the default run.
+        let usualLimit = seconds / (lane == .servers ? 24 : 16)
+        let longest = max(shortest, min(length.upperBound, isAlwaysLong ? seconds / 10 : usualLimit))
         return (isAlwaysLong ? longest : shortest)...longest
     }
 
@@ -161,8 +163,8 @@ enum Fault: String, CaseIterable, Sendable {
         case .rabbitmqStopped, .powerCut: 14
         case .rabbitmqKilled, .rollingRestart: 6
         case .clock: 5
-        case .postgresFailover, .standbyAbsent: 3
-        case .postgresFull, .rabbitmqMemory, .rabbitmqDisk: 1.5
+        case .postgresFailover: 3
+        case .standbyAbsent, .postgresFull, .rabbitmqMemory, .rabbitmqDisk: 1.5
         default: 0.5
         }
     }
