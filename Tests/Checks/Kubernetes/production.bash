@@ -15,8 +15,10 @@ follow() (
     [[ -n $commands ]]
     cd "$scratch/operator" || exit
     trap 'jobs -p | xargs -r kill' EXIT
+    if [[ $commands == *port-forward* ]]; then
+        commands+=$'\n'"eventually health_page_has secret-OF-16-CHARACTERS 'All is well'"
+    fi
     eval "$commands"
-    if [[ $commands == *port-forward* ]]; then eventually health_page_has secret-OF-16-CHARACTERS 'All is well'; fi
 )
 
 # The page's `docker run` runs in the pod of the tools, which gets a copy of the timetable.

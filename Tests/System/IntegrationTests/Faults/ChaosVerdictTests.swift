@@ -83,8 +83,9 @@ struct ChaosVerdictTests {
             for service in ["notifier", "dead-letter"] { system.replicas(of: service)[0].signal(signal) }
             let verdict = try await verdict(on: system, isValid: false)
             #expect(verdict.unhealthy.isSuperset(of: ["notifier", "dead-letter"]))
-            let observed = try #require(verdict.observed).map { "\($0.subject) \($0.kind)" }
-            #expect(observed.contains(signal == SIGKILL ? "notifier stopped" : "notifier no-reply"))
+            let kinds = try #require(verdict.observed).filter { $0.subject == "notifier" }.map(\.kind)
+            // The incident of a frozen service changes its kind when the broker closes the service's connections.
+            #expect(kinds == ["stopped"] || signal == SIGSTOP && kinds == ["no-reply"])
         }
     }
 

@@ -56,10 +56,11 @@ struct TripCommandTests {
 
             try await system.command("trip change 3 --by number --email marta@example.com")
             #expect(try await Set(confirmed(\.email, in: system)) == ["marta@example.com"])
-            try await system.command("trip change 1 --name Evita", status: 64)
-            try await system.command("trip change 1 --passenger 2 --name Evita")
+            #expect(try await system.command("trip cancel 1", status: 2).contains("add --by number"))
+            try await system.command("trip change family --name Evita", status: 64)
+            try await system.command("trip change family --passenger 2 --name Evita")
             #expect(try await confirmed(\.passengerName, in: system) == ["Marta", "Evita", "Marta", "Evita"])
-            #expect(try await system.command("trip change 1 --passenger 2 --name Evita --json") == "{\"ok\":true}\n")
+            #expect(try await system.command("trip change a1 --passenger 2 --name Evita --json") == "{\"ok\":true}\n")
         }
     }
 
