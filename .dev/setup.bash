@@ -18,11 +18,11 @@ setup_command() {
 require_swift() {
     local version
     command -v swift >/dev/null ||
-        die "there is no swift in PATH; Swift 6.2 or newer is needed: https://www.swift.org/install/linux/"
+        die "there is no swift in PATH; Swift 6.3 or newer is needed: https://www.swift.org/install/linux/"
     version=$(swift --version 2>&1) || die "swift --version fails: $version"
     [[ $version =~ Swift\ version\ ([0-9]+)\.([0-9]+) ]] || die "cannot read a version in: $version"
-    ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] >= 6002)) ||
-        die "Swift ${BASH_REMATCH[1]}.${BASH_REMATCH[2]} is too old: 6.2 or newer is needed"
+    ((BASH_REMATCH[1] * 1000 + BASH_REMATCH[2] >= 6003)) ||
+        die "Swift ${BASH_REMATCH[1]}.${BASH_REMATCH[2]} is too old: 6.3 or newer is needed"
 }
 
 # Prints those of the packages $@ that are not installed.

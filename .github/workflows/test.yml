@@ -84,19 +84,19 @@ jobs:
           path: .local/*-logs
           include-hidden-files: true
 
-  # The oldest supported Swift, on Ubuntu and arm64.
+  # On Ubuntu and arm64.
   other-platform:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     container:
-      image: swift:6.2-noble
+      image: swift:6.3-noble
       options: --init
     steps:
       - uses: actions/checkout@v5
       - uses: actions/cache@v5
         with:
           path: .build
-          key: swift-6.2-${{ hashFiles('Package.swift') }}
+          key: swift-arm64-${{ hashFiles('Package.swift') }}
       - run: ./dev demo
       # Compiles all programs and tests. Lint is left out, because the formatter's rules depend on its version.
       - run: ./dev test --filter '^(Contract|Runtime|Smoke)Tests\.'
