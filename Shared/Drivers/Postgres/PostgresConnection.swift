@@ -211,14 +211,14 @@ package actor PostgresConnection {
         }
     }
 
-    /// Runs `body` with an open link. Closes the link if it has broken, or if the server has become read-only.
+    /// Runs `body` with an open link. Closes the link if it has broken, or if its session is no longer usable.
     private func withLink<T>(_ body: (PostgresLink) throws(PostgresError) -> T) throws(PostgresError) -> T {
         let link = try usableLink()
         do throws(PostgresError) {
             return try body(link)
         } catch {
             if isInTransaction, failure == nil { failure = error }
-            if link.isBroken || error.isReadOnly { close() }
+            if link.isBroken || error.needsNewSession { close() }
             throw error
         }
     }

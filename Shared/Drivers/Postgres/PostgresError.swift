@@ -57,9 +57,11 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     /// Whether the statement has waited for a lock for longer than `lock_timeout`.
     package var isLockTimeout: Bool { code == .server(sqlState: "55P03") }
 
-    /// Whether the server is read-only. After a failover, a new connection to the same address may reach the new
-    /// primary.
-    var isReadOnly: Bool { code == .server(sqlState: "25006") }
+    /// Whether the error can repeat for as long as this session lasts, although a new connection would work.
+    /// - The server is read-only. After a failover, the same address may reach the new primary.
+    /// - The server reports an internal error. For example, a statement that was prepared while a dump was loaded keeps
+    ///   referring to the dropped functions.
+    var needsNewSession: Bool { code == .server(sqlState: "25006") || code == .server(sqlState: "XX000") }
 
     /// Whether a prepared statement no longer matches its tables after a migration, or no longer exists on the server.
     var isStaleStatement: Bool {

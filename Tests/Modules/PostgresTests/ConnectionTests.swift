@@ -1,3 +1,4 @@
+import CarameloSupport
 import Testing
 
 @testable import CarameloPostgres
@@ -57,6 +58,27 @@ struct ConnectionTests {
             try await connect().execute(script: "ALTER TABLE \(table) ADD note text")
             let id = isInTransaction ? try await db.transaction(read) : try await read(db)
             #expect(id == 1)
+        }
+    }
+
+    @Test("A statement that was prepared while its function was replaced fails at most once")
+    func replacedFunction() async throws {
+        try await withAccounts { table in
+            let (db, restore) = (connect(), connect())
+            let create = "CREATE FUNCTION \(table)_one() RETURNS int LANGUAGE sql AS 'SELECT 1'"
+            let drop = "DROP FUNCTION \(table)_one"
+            // The server resolves the function's name before it waits for the table's lock.
+            let sql = "SELECT \(table)_one(), (SELECT count(*) FROM \(table))"
+            let process = try await db.process()
+            try await restore.execute(script: create)
+            try await restore.execute(script: "BEGIN; LOCK \(table); \(drop); \(create)")
+            let first = Task { try await db.query(sql)[0].int(0) }
+            try await eventually("the statement waits for the lock") {
+                try await restore.query("SELECT cardinality(pg_blocking_pids(\(process)))")[0].int(0) > 0
+            }
+            try await restore.execute(script: "COMMIT")
+            _ = await first.result
+            #expect(try await db.query(sql)[0].int(0) == 1)
         }
     }
 

@@ -51,7 +51,9 @@ struct HangingListenerTests {
                     return try await system.stored("SELECT count(*) FROM refused_events") == 11
                 }
                 #expect(timeouts() == before)
-                #expect(try await system.health().text.contains("listener_refuses"))
+                try await eventually("health names the listener") {
+                    try await system.health().text.contains("listener_refuses")
+                }
             }
             var listener = try RawChannel(system.amqpURL)
             try listener.consume("hanging")

@@ -117,8 +117,10 @@ struct TimeTravelTests {
             }
             try await expectOrder(log, [lost, try await makeEvents("Eva", system)])
             try await system.expectExactStatistics()
-            #expect(try await shell.type("bookings health || true").contains("went back in time"))
-            #expect(try await shell.type("bookings health || true").contains("lost-data.md"))
+            try await eventually("health reports the loss") {
+                ["went back in time", "lost-data.md"].allSatisfy(
+                    try await shell.type("bookings health || true").contains)
+            }
         }
     }
 }
