@@ -172,13 +172,15 @@ package final class PostgresPool: Sendable {
             state.nextID += 1
             return state.nextID
         }
-        let timer = Task.after(timeout) {
-            self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
-        }
-        defer { timer.cancel() }
+        var timer: Task<Void, Never>?
+        defer { timer?.cancel() }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
                 update { $0.waiters.append(Waiter(id: id, continuation: continuation)) }
+                // A timer that started earlier could expire before it can find the waiter.
+                timer = Task.after(timeout) {
+                    self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
+                }
                 // If the task was cancelled earlier, the cancellation handler ran before this waiter was queued.
                 if Task.isCancelled { failWaiter(id, CancellationError()) }
             }

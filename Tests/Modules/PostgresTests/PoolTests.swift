@@ -12,10 +12,11 @@ struct PoolTests {
         let state = Mutex((now: 0, peak: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
     }
 
+    /// Creates a pool whose callers wait for their own login, so that a slow login changes no result.
     private func pool(size: Int, waitTimeout: Duration = .hang) -> PostgresPool {
         PostgresPool(
             url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout,
-            connectSeconds: 60)
+            loginWait: .hang, connectSeconds: 60)
     }
 
     @Test("The pool reuses its connections and never exceeds its size")
@@ -55,10 +56,7 @@ struct PoolTests {
     func threads() async throws {
         let thread = ConnectionThread(name: "tests")
         defer { thread.stop() }
-        // After a slow login, the pool would lend the other thread's connection.
-        let pool = PostgresPool(
-            url: try #require(serverURL), applicationName: "tests", size: 2, waitTimeout: .hang, loginWait: .hang,
-            connectSeconds: 60)
+        let pool = pool(size: 2)
         func onThread() async throws -> ObjectIdentifier {
             try await Task(executorPreference: thread) { try await pool.with { ObjectIdentifier($0) } }.value
         }
@@ -121,6 +119,16 @@ struct PoolTests {
             #expect(error?.isUnavailable == true)
         }
         #expect(try await pool.with { _ in 1 } == 1)
+    }
+
+    @Test("A timeout that expires while the caller joins the queue still ends the wait")
+    func immediateTimeout() async throws {
+        let pool = pool(size: 1, waitTimeout: .zero)
+        try await pool.with { _ in
+            try await withTimeout(.hang) {
+                for _ in 0..<10_000 { try await #require(throws: PostgresError.self) { try await pool.with { _ in } } }
+            }
+        }
     }
 
     @Test("Concurrent transactions all take effect")
