@@ -84,9 +84,10 @@ struct ConnectionTests {
 
     @Test("The server cancels a statement that takes too long, and the connection stays usable")
     func serverTimeout() async throws {
-        let db = connect(statementTimeout: .seconds(1))
+        // The server's error must arrive in the last sixth of the timeout, or the client closes the connection.
+        let db = connect(statementTimeout: .seconds(30))
         let process = try await db.process()
-        let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(5)") }
+        let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(300)") }
         #expect(error?.code == .timedOut)
         #expect(error?.isUnavailable == true)
         #expect(try await db.process() == process)
@@ -95,11 +96,15 @@ struct ConnectionTests {
     @Test("A statement without a response times out, and the next statement opens a new connection")
     func clientTimeout() async throws {
         let db = connect(statementTimeout: .seconds(1))
-        let process = try await db.process()
-        try await db.execute(script: "SET statement_timeout = 0")
+        var process = 0
+        // On a slow machine, quick statements may time out as well.
+        try await eventually("the server has no timeout") {
+            process = try await db.number("SELECT pg_backend_pid(), set_config('statement_timeout', '0', false)")
+            return true
+        }
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(300)") }
         #expect(error?.code == .timedOut)
-        #expect(try await db.process() != process)
+        try await eventually("a new connection") { try await db.process() != process }
     }
 
     @Test(

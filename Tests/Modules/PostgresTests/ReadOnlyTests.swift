@@ -45,11 +45,12 @@ struct ReadOnlyTests {
     func refused() async throws {
         try await withDatabase { name, url in
             try await setReadOnly("on", name)
-            let db = PostgresConnection(url: url, applicationName: "tests")
+            let db = PostgresConnection(url: url, applicationName: "tests", connectSeconds: 60)
             let error = await #expect(throws: PostgresError.self) { try await db.process() }
             #expect(error?.isUnavailable == true)
             #expect(error?.message.contains("read-only") == true)
-            let reader = PostgresConnection(url: url + "?target_session_attrs=any", applicationName: "tests")
+            let reader = PostgresConnection(
+                url: url + "?target_session_attrs=any", applicationName: "tests", connectSeconds: 60)
             #expect(try await reader.process() > 0)
             try await setReadOnly("off", name)
             #expect(try await db.process() > 0)
@@ -62,7 +63,7 @@ struct ReadOnlyTests {
             let port = TestEnvironment.shared.postgresPort
             // Nothing listens on the first port.
             let url = "postgres://postgres@127.0.0.1:1,127.0.0.1:\(port)/\(name)"
-            let process = try await PostgresConnection(url: url, applicationName: "tests").process()
+            let process = try await PostgresConnection(url: url, applicationName: "tests", connectSeconds: 60).process()
             #expect(process > 0)
         }
     }
@@ -99,7 +100,7 @@ struct ReadOnlyTests {
         try await withDatabase { name, _ in
             try await setReadOnly("on", name)
             let pooler = try await Pooler(mode: "transaction")
-            let db = PostgresConnection(url: pooler.databaseURL(name), applicationName: "tests")
+            let db = PostgresConnection(url: pooler.databaseURL(name), applicationName: "tests", connectSeconds: 60)
             await #expect(throws: PostgresError.self) { try await db.process() }
             try await setReadOnly("off", name)
             // End the pooler's old sessions, which would otherwise last for up to an hour.

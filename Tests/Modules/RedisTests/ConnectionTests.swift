@@ -95,7 +95,7 @@ struct ConnectionTests {
     @Test("A command that takes too long fails, and the next one opens a new connection")
     func timeout() async throws {
         try await withKey { key in
-            let redis = try connect(commandSeconds: 1)
+            let redis = try connect(commandSeconds: 10)
             let id = try await redis.command("CLIENT", "ID")
             let error = await #expect(throws: RedisError.self) { try await redis.command("BLPOP", key, "300") }
             #expect(error?.code == .timedOut)

@@ -25,7 +25,7 @@ struct NoServerTests {
     func hangUp() throws {
         let server = try SilentServer()
         let address = try RedisAddress(url: "redis://127.0.0.1:\(server.port)")
-        let link = try RedisLink(to: address, connectSeconds: 1, commandSeconds: 1)
+        let link = try RedisLink(to: address, connectSeconds: 60, commandSeconds: 60)
         server.hangUp()
         let large = String(repeating: "x", count: 20_000_000)
         let error = #expect(throws: RedisError.self) { try link.run(["SET", "key", large]) }

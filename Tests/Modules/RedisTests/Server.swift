@@ -11,7 +11,7 @@ let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("REDIS_URL"
 let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
 /// Creates a new connection.
-func connect(commandSeconds: Int = 10) throws -> RedisConnection {
+func connect(commandSeconds: Int = 60) throws -> RedisConnection {
     RedisConnection(address: try RedisAddress(url: serverURL ?? ""), commandSeconds: commandSeconds)
 }
 

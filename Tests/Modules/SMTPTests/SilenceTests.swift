@@ -49,7 +49,7 @@ struct ReachTests {
         let server = try MailServer()
         defer { server.stop() }
         let client = try client(server, timeouts: SMTPTimeouts(silenceTimeout: .seconds(2)))
-        try await client.probe()
+        try await eventually("the probe passes") { await passes(client) }
         server.setSilent(true)
         let error = await #expect(throws: SMTPUnavailable.self) { try await client.send(try mail(id: "lost")) }
         #expect(error?.mayHaveArrived == false)

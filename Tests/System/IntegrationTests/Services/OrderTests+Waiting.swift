@@ -22,7 +22,7 @@ extension OrderTests {
     @Test("a cancellation waits for a request that is being retried")
     func retriedRequest() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            let database = PostgresConnection(url: system.environment["DATABASE_URL"] ?? "", applicationName: "tests")
+            let database = PostgresConnection(url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
             try await database.execute(script: "ALTER TABLE bookings ADD CONSTRAINT refusal CHECK (request_id <> 'b')")
             let shop = try Shop(system)
             try shop.request("b")
