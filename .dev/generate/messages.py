@@ -215,7 +215,7 @@ def index() -> list[str]:
             if section_of(route) != section:
                 continue
             link = f"({PAGES.name}/{route['key']}.md)"
-            summaries = [route["summary"], "As above, but limited to one publisher's bookings."]
+            summaries = [route["summary"], "As above, for the publisher NAME."]
             for (key, senders, queues), summary in zip(key_rows(route), summaries):
                 rows.append([f"[{key}]{link}", summary, senders, queues])
         parts += [f"## {section}", table(["routing key", "purpose", "senders", "queue"], rows)]
