@@ -95,16 +95,12 @@ struct ConnectionTests {
 
     @Test("A statement without a response times out, and the next statement opens a new connection")
     func clientTimeout() async throws {
-        let db = connect(statementTimeout: .seconds(1))
-        var process = 0
-        // On a slow machine, quick statements may time out as well.
-        try await eventually("the server has no timeout") {
-            process = try await db.number("SELECT pg_backend_pid(), set_config('statement_timeout', '0', false)")
-            return true
-        }
+        let db = connect(statementTimeout: .seconds(10))
+        let process = try await db.process()
+        try await db.execute(script: "SET statement_timeout = 0")
         let error = await #expect(throws: PostgresError.self) { try await db.query("SELECT pg_sleep(300)") }
         #expect(error?.code == .timedOut)
-        try await eventually("a new connection") { try await db.process() != process }
+        #expect(try await db.process() != process)
     }
 
     @Test(
