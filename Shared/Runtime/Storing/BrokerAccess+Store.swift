@@ -5,6 +5,12 @@ extension BrokerAccess: StoreBroker {
     /// How long ``flush(_:)`` waits before it returns `nil`. The caller then tries again.
     private static let flushTimeout = Duration.milliseconds(300)
 
+    package var canConclude: Bool {
+        // The holder of a lease continues without the connections for replies, because it may be the only replica.
+        let holdsLease = consumers.contains { $0.subscription.lease != nil && $0.buffer.isOpen }
+        return publisher.monitor.isOpen && (holdsLease || replier.monitors.allSatisfy(\.isOpen))
+    }
+
     package func conclude(_ dispositions: [(Delivery, Disposition)], from source: String)
         async throws(CancellationError)
     {

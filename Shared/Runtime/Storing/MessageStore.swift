@@ -11,6 +11,10 @@ package protocol MessageStore: Sendable {
 
 /// The broker operations that the handler of stored messages can use.
 package protocol StoreBroker: Sendable {
+    /// Whether this replica has the connections to publish results. If not, it must leave the stored messages to the
+    /// other replicas.
+    var canConclude: Bool { get }
+
     /// Applies the dispositions as a consumer would, and returns when the broker has confirmed the resulting messages.
     /// - Parameter source: the store's name in traces.
     /// - Throws: `CancellationError` if the service stops first.

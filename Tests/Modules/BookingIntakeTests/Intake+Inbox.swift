@@ -14,6 +14,7 @@ final class InboxBroker: StoreBroker {
     typealias Conclusion = (correlationID: String?, disposition: Disposition)
 
     let id: String
+    let canConclude = true
     private let isPublishing: Bool
     private let consumers: Int?
     private let pause: @Sendable (Int) async -> Void

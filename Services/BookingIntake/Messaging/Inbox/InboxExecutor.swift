@@ -13,9 +13,12 @@ struct InboxExecutor: Sendable {
 
     private var store: BookingStore { inbox.store }
 
-    /// Executes batches until no command is due.
+    /// Executes batches until no command is due, or the results could not be published. ``InboxMonitor`` wakes the
+    /// executor again while commands remain.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        while !Task.isCancelled, try await executeBatch(broker) { try await inbox.yieldToConsumer() }
+        while !Task.isCancelled, broker.canConclude, try await executeBatch(broker) {
+            try await inbox.yieldToConsumer()
+        }
     }
 
     /// Delays a shutdown by up to 3 s, so that the commands which this replica has appended can be executed. Any

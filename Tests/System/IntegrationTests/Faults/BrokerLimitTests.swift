@@ -48,11 +48,11 @@ struct BrokerLimitTests {
             try await system.client.connect(timeout: .hang)
             try await refuseConnections(system)
             let late = try system.start("booking-intake")
-            #expect(try await system.book().status == .confirmed)
-            #expect(try await shop.answers(to: [shop.command("cancel", "unknown")]).map(\.code) == [.notFound])
             try await shop.wait("the new replica names the limit") {
                 (try? await late.get("readyz").body.contains("connection limit")) == true
             }
+            #expect(try await system.book().status == .confirmed)
+            try await expectRepliesToCommands(of: shop)
             let health = try await system.health().text
             #expect(health.contains("connection limit") && health.contains("raise the limit"))
             #expect(!health.contains("password") && !health.contains("has that right"))
@@ -102,6 +102,43 @@ struct BrokerLimitTests {
         }
     }
 
+    @Test("a replica that has lost its connections leaves the inbox to another replica")
+    func disconnected() async throws {
+        try await TestSystem.with(["booking-intake"]) { system in
+            let first = try #require(system.replicas(of: "booking-intake").first)
+            let ids = [try await connection("publish", of: system), try await connection("replies", of: system)]
+            try system.start("booking-intake")
+            try await system.ready()
+            let shop = try Shop(system)
+            try await refuseConnections(system)
+            for id in ids { try await system.broker("DELETE", "connections/\(id)") }
+            try await shop.wait("the replica stops consuming") {
+                let readiness = try await first.get("readyz").body
+                return [QueueName.requests, QueueName.aftersales].allSatisfy(readiness.contains)
+            }
+            try await expectRepliesToCommands(of: shop)
+        }
+    }
+
+    @Test("the only replica executes commands although it cannot reply")
+    func withoutReplies() async throws {
+        try await TestSystem.with(["booking-intake"]) { system in
+            let replica = try #require(system.replicas(of: "booking-intake").first)
+            let id = try await connection("replies", of: system)
+            try system.start("pricing")
+            let shop = try Shop(system)
+            try shop.request("b1")
+            try await shop.wait("b1 is confirmed") { try await system.bookings("status = 'confirmed'") == 1 }
+            try await refuseConnections(system)
+            try await system.broker("DELETE", "connections/\(id)")
+            try await shop.wait("/readyz names the limit") {
+                try await replica.get("readyz").body.contains("connection limit")
+            }
+            try shop.rename("b1", to: ["Eva"])
+            try await shop.expectNames(of: "b1", ["Eva"])
+        }
+    }
+
     @Test("replies stay within channel_max")
     func channels() async throws {
         try await PrivateServers.with("channels") { privateServers in
@@ -117,13 +154,20 @@ struct BrokerLimitTests {
         }
     }
 
+    /// Sends so many commands that every replica finds some of them in the inbox.
+    private func expectRepliesToCommands(of shop: Shop) async throws {
+        let commands = try (1...2_000).map { try shop.command("cancel", "unknown-\($0)") }
+        #expect(try await shop.answers(to: commands).allSatisfy { $0.code == .notFound })
+    }
+
     /// The broker's name for a connection, encoded for a URL.
     private func connection(_ name: String, of system: TestSystem) async throws -> String {
-        var id: String?
+        var ids: [String] = []
         try await eventually("the broker lists '\(name)'") {
-            id = try await connections(of: system).first { $0.value == name }?.key
-            return id != nil
+            ids = try await connections(of: system).filter { $0.value == name }.map(\.key)
+            return !ids.isEmpty
         }
-        return try #require(id?.addingPercentEncoding(withAllowedCharacters: .alphanumerics))
+        try #require(ids.count == 1, "several connections are named '\(name)'")
+        return try #require(ids[0].addingPercentEncoding(withAllowedCharacters: .alphanumerics))
     }
 }
