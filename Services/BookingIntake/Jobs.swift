@@ -7,7 +7,7 @@ extension Handlers {
         let sweeper = Sweeper(store: store, timeout: .seconds(settings.fastRetry ? 12 : 120))
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
         let monitor = InboxMonitor(inbox: inbox)
-        let registry = ConsumerRegistry(store: store)
+        let registry = ConsumerRegistry(inbox: inbox)
         // There are two executors, so that one can use the database while the other waits for the broker.
         var second = executor
         second.takesSuspects = false

@@ -10,7 +10,9 @@ extension Notifications {
 
     /// The probe that tells the runtime whether this replica can send mails; nil if mails are only logged.
     var probe: ServerProbe? {
-        mailer.map { mailer in ServerProbe(Mailer.serverName) { try await mailer.monitor.probe() } }
+        mailer.map { mailer in
+            ServerProbe(Mailer.serverName, delay: { mailer.monitor.delay }) { try await mailer.monitor.probe() }
+        }
     }
 
     /// Connects to the mail server. If the server is unavailable, the service still starts so that it can reply to

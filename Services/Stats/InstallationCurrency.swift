@@ -26,7 +26,8 @@ final class InstallationCurrency: Sendable {
         if let known = latest.withLock({ $0 }) { return known }
         let reply = try? await client.ask(
             HealthReporter.bookingIntake.routingKey, HealthQuery(), as: ServiceHealth.self, timeout: .seconds(3))
-        if case .answered(let health) = reply { record(health.currency) }
+        // A replica with a wrong currency never starts.
+        if case .answered(let health) = reply, health.replica?.isStarting != true { record(health.currency) }
         return latest.withLock { $0 }
     }
 }

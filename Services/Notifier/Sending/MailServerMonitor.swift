@@ -34,12 +34,14 @@ final class MailServerMonitor: Sendable {
         lastState.withLock { $0 = State(note: $0.note) }
     }
 
-    /// Checks that mails can be sent. The server is contacted only at first and after a failure.
+    /// Checks that mails can be sent. The server is contacted only at first, after a failure, and while it is slow.
     /// - Throws: ``DependencyUnavailable``.
     func probe() async throws {
         do { try await client.probe() } catch { throw unavailable(error) }
         lastState.withLock { if $0.problem != nil { $0 = State(note: $0.note) } }
     }
+
+    var delay: Duration { client.unusualDelay }
 
     /// Asks the server whether it accepts any recipient, if all mails have failed for a while. Cancel this task only at
     /// shutdown, because cancellation also interrupts the mails in flight.

@@ -31,6 +31,7 @@ extension Pages {
                     picture.incidentList
                 }
                 tag("div", ["class": isCurrent ? "system" : "system outdated"]) { picture.html }
+                ReplicaList(replicas: view.report.replicas, context: context).html
                 view.waiting
             }
         }

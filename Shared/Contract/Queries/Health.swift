@@ -147,7 +147,22 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
-    /// The identity of a replica, and the work that it has done since its start.
+    /// The bookings that a replica has confirmed since its start.
+    package struct Confirmations: Codable, Sendable, Equatable {
+        package let count: Int
+        /// The total time from storing the requests to confirming the bookings.
+        package let milliseconds: Int
+
+        /// The timer that measures both values.
+        package static let metric = "caramelo.booking.duration"
+
+        package init(count: Int, milliseconds: Int) {
+            self.count = count
+            self.milliseconds = milliseconds
+        }
+    }
+
+    /// The identity and state of a replica, and the work that it has done since its start.
     package struct Replica: Codable, Sendable, Equatable {
         /// A random id, which changes with each start.
         package let id: String
@@ -159,6 +174,16 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package var lostConnections: Int?
         /// Whether the replica is about to shut down in an orderly way; nil in the replies of 1.1.
         package var isStopping: Bool?
+        /// The host name, which is the pod's name in Kubernetes. Replies of 1.2 lack this and the following fields.
+        package var host: String?
+        /// Whether the replica still waits for its server or for connections, and consumes only health queries.
+        package var isStarting: Bool?
+        /// The error that keeps a starting replica from connecting. A server's error is in the `dependencies` instead.
+        package var startupError: String?
+        /// The milliseconds that the replica waits for a CPU and its servers; nil unless the replica is slow.
+        package var delay: Int?
+        /// Only booking-intake reports confirmations.
+        package var confirmations: Confirmations?
 
         package init(id: String, uptime: Int, handled: [String: Int]) {
             self.id = id
@@ -167,7 +192,10 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
 
         private enum CodingKeys: String, CodingKey {
-            case id, handled
+            case id, handled, host, confirmations
+            case isStarting = "starting"
+            case startupError = "startup_error"
+            case delay = "delay_ms"
             case uptime = "uptime_ms"
             case lostConnections = "lost_connections"
             case isStopping = "stopping"

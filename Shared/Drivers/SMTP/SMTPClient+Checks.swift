@@ -1,3 +1,5 @@
+import CarameloLocking
+
 /// Health checks, which determine whether the mail server is available. A check sends commands, but no mail.
 extension SMTPClient {
     /// The server's state, according to the most recent mails and checks.
@@ -21,8 +23,13 @@ extension SMTPClient {
         }
     }
 
-    /// Verifies that mails can be sent. The call is cheap, because it contacts the server only before the first success
-    /// and after a failure.
+    /// The latest round trip to the server; zero unless it was longer than is usual for a distant mail provider.
+    package nonisolated var unusualDelay: Duration {
+        timeouts.roundTrip.withLock { $0.duration >= .milliseconds(250) ? $0.duration : .zero }
+    }
+
+    /// Verifies that mails can be sent. The call is cheap, because it contacts the server only before the first
+    /// success, after a failure, and to renew an ``unusualDelay`` that no mail has measured for a while.
     /// - Throws: ``SMTPUnavailable`` if the server is unavailable, or if its silence timeout is about to expire.
     package func probe() async throws(SMTPUnavailable) {
         if let failure = availability.failure {
@@ -30,6 +37,8 @@ extension SMTPClient {
             throw failure
         }
         guard availability.wasReached else { return try await check() }
+        let isOutdated = timeouts.roundTrip.withLock { .now - $0.at > timeouts.checkInterval }
+        if unusualDelay > .zero, isOutdated, !pool.hasMails { checkIfDue() }
         // Report a silent server one check interval early, because the caller needs some seconds to hand its mails over
         // to other replicas. This client still abandons each mail before another replica receives it.
         let limit = timeouts.silence.timeout() - timeouts.checkInterval

@@ -31,6 +31,8 @@ final class SMTPTimeouts: Sendable {
     /// Detects a server that responds on no connection, so that mails can fail before their timeouts expire.
     let silence: SMTPSilenceDetector
     let loginBackoff = Locked(LoginBackoff())
+    /// The shortest wait for a reply in the latest transfer. Other replies may include the server's own work.
+    let roundTrip = Locked((duration: Duration.zero, at: ContinuousClock.now))
 
     private let shutdownDeadline = Locked<ContinuousClock.Instant?>(nil)
 

@@ -1,4 +1,5 @@
 import CarameloCCurl
+import CarameloLocking
 
 /// The state that libcurl's callbacks need during one transfer: the unsent bytes, the SMTP dialogue and the timeouts.
 final class SMTPTransfer {
@@ -18,6 +19,9 @@ final class SMTPTransfer {
     private var startedAt = ContinuousClock.now
     /// When data was last sent or received.
     private var lastActivity = ContinuousClock.now
+    /// When the command that awaits its reply was sent.
+    private var commandSentAt: ContinuousClock.Instant?
+    private var shortestWait: Duration?
     /// Whether the transfer is a mail, as opposed to a check.
     private var isMail = false
     private var deadline: ContinuousClock.Instant?
@@ -34,6 +38,7 @@ final class SMTPTransfer {
         isMail = !mail.isEmpty
         deadline = limit.map { .now + $0 }
         dialogue.start()
+        (commandSentAt, shortestWait) = (nil, nil)
         abortReason = nil
         startedAt = .now
         lastActivity = startedAt
@@ -50,10 +55,16 @@ final class SMTPTransfer {
     /// Records data that libcurl's debug callback reports as sent or received.
     func record(_ data: UnsafeRawBufferPointer, _ kind: curl_infotype) {
         switch kind {
-        case CURLINFO_HEADER_OUT: dialogue.sent(unsafe String(decoding: data, as: UTF8.self))
+        case CURLINFO_HEADER_OUT:
+            dialogue.sent(unsafe String(decoding: data, as: UTF8.self))
+            commandSentAt = .now
         case CURLINFO_HEADER_IN:
             dialogue.received(unsafe String(decoding: data, as: UTF8.self))
             timeouts.silence.recordReply()
+            if let wait = commandSentAt.take().map({ .now - $0 }) {
+                shortestWait = min(wait, shortestWait ?? wait)
+                timeouts.roundTrip.withLock { [shortestWait] in $0 = (shortestWait ?? wait, .now) }
+            }
         case CURLINFO_DATA_OUT: dialogue.sentContent(isAll: unsent.isEmpty)
         default: return
         }

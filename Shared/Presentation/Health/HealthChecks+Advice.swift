@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
 
-/// Advice for errors in which a server has refused a request, and notes about restricted replicas.
+/// Advice for the errors of replicas, and notes about restricted replicas.
 extension HealthChecks {
     /// Nil if the error names no known reason.
     func advice(for error: String) -> String? {
@@ -23,10 +23,25 @@ extension HealthChecks {
         }
     }
 
+    var readinessAdvice: String {
+        localized(
+            "remove the cause of the error; the replica then resumes automatically. "
+                + "If RabbitMQ denies access, `bookings broker setup` restores the permissions",
+            "corrija la causa del error; luego la réplica continúa sola. "
+                + "Si RabbitMQ niega el acceso, `bookings broker setup` restablece los permisos")
+    }
+
+    var comparisonAdvice: String {
+        localized(
+            "compare the settings and the network with those of the other replicas, or undo the rollout",
+            "compare la configuración y la red con las de las otras réplicas, o revierta el despliegue")
+    }
+
     /// Notes about replicas that work with a restriction, such as too few connections.
     var warningFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
-            (replies.byService[reporter]?.warnings ?? []).map { warning in
+            let all = (replies.byService[reporter] ?? []).flatMap { $0.warnings ?? [] }
+            return all.indices.filter { all.firstIndex(of: all[$0]) == $0 }.map { all[$0] }.map { warning in
                 let service = reporter.rawValue
                 let text = localized(
                     "\(service) works with a restriction: \(warning.part): \(warning.error)",

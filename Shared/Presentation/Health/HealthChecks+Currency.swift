@@ -4,10 +4,10 @@ import CarameloContract
 extension HealthChecks {
     /// booking-intake is the reference, because it refuses to start unless its setting matches its database.
     var currencyFindings: [Finding] {
-        guard let intake = replies.byService[.bookingIntake] else { return [] }
+        guard let intake = replies.started(.bookingIntake).first else { return [] }
         let expected = Currency(known: intake.currency)
         return HealthReporter.allCases.flatMap { reporter in
-            let others = replies.currencies[reporter, default: []].subtracting([expected])
+            let others = Set(replies.started(reporter).map { Currency(known: $0.currency) }).subtracting([expected])
             return others.map(\.code).sorted().map { mismatch(reporter.rawValue, has: $0, expected: expected) }
         }
     }

@@ -6,17 +6,24 @@ extension HealthChecks {
     var stalls: [ServiceHealth.Stall] {
         var seen: Set<String> = []
         return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
-            // notifier 0.6 reports failures of single mails as stalls, although their recipients are the cause.
-            (replies.byService[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.seconds != nil }
+            replies.started(reporter).flatMap { health in
+                // A replica without its server has left these queues to the other replicas.
+                let withdrawn = health.serverError == nil ? [] : health.problems?.map(\.part) ?? []
+                // notifier 0.6 reports failures of single mails as stalls, although their recipients are the cause.
+                return (health.stalls ?? []).filter {
+                    !withdrawn.contains($0.queue) && (reporter != .notifier || $0.seconds != nil)
+                }
+            }
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
 
     var progressFindings: [Finding] {
-        stalls.map(finding) + (replies.byService[.bookingIntake]?.refusals ?? []).map(finding)
+        stalls.map(finding) + (replies.byService[.bookingIntake]?.compactMap(\.refusals).first ?? []).map(finding)
     }
 
     private func finding(about stall: ServiceHealth.Stall) -> Finding {
         let service = HealthStep.service(consuming: stall.queue)
+        let fault = HealthStep.of(queue: stall.queue).map(Incident.Kind.stalled)
         guard let error = stall.error, stall.seconds == nil else {
             let cause = stall.error.map { ": \($0)" } ?? ""
             let age = HealthReport.Waiting(seconds: stall.seconds).age ?? "?"
@@ -28,11 +35,11 @@ extension HealthChecks {
                     + "a frozen replica or a lost broker node",
                 "lea el registro de \(service). Busque un bloqueo o un standby síncrono ausente en su servidor, "
                     + "una réplica congelada o un nodo perdido del broker")
+            let hasError = replies.byService.values.joined().contains { $0.service == service && $0.problems != nil }
             let fix =
-                problems(of: service).isEmpty
-                ? advice
-                : localized("fix the error that \(service) reports", "corrija el error que informa \(service)")
-            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: fix)
+                hasError
+                ? localized("fix the error that \(service) reports", "corrija el error que informa \(service)") : advice
+            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: fix, fault: fault)
         }
         let text = localized(
             "messages of \(stall.queue) fail repeatedly: \(error)",
@@ -40,7 +47,7 @@ extension HealthChecks {
         let advice = localized(
             "remove the cause of the error. The messages are retried; replay those that have become dead letters",
             "corrija la causa del error. Los mensajes se reintentan; reenvíe los que ya sean mensajes fallidos")
-        return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice)
+        return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice, fault: fault)
     }
 
     /// This is only a note, because any publisher can fill its own queue, and no other work waits for that queue.

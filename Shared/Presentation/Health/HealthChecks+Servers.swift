@@ -4,22 +4,21 @@ import CarameloContract
 /// Findings about the broker and the services' servers.
 extension HealthChecks {
     var serverFindings: [Finding] {
-        HealthReporter.allCases.flatMap { reporter in
-            servers(of: reporter).filter { $0.state == .failing }.map { server in
-                let detail = server.detail ?? ""
-                let text = localized(
-                    "\(server.service) can't use \(server.name): \(detail)",
-                    "\(server.service) no puede usar \(server.name): \(detail)")
-                return Finding(
-                    level: .problem, code: "server_fails", service: server.service, text: text,
-                    fix: advice(for: detail) ?? fix(reporter))
-            }
+        HealthReporter.allCases.filter(\.hasServer).compactMap { reporter in
+            let server = server(of: reporter)
+            guard server.state == .failing, let detail = server.detail else { return nil }
+            let text = localized(
+                "\(server.service) can't use \(server.name): \(detail)",
+                "\(server.service) no puede usar \(server.name): \(detail)")
+            return Finding(
+                level: .problem, code: "server_fails", service: server.service, text: text,
+                fix: advice(for: detail) ?? fix(reporter), fault: .serverFailed(reporter))
         }
     }
 
     /// Lost data is only a note, because the services work and cannot tell when the recovery is complete.
     var lossFindings: [Finding] {
-        guard let loss = replies.byService[.bookingIntake]?.loss else { return [] }
+        guard let loss = replies.byService[.bookingIntake]?.compactMap(\.loss).first else { return [] }
         let text = localized(
             "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
             "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")
@@ -75,9 +74,8 @@ extension HealthChecks {
         return Finding(
             level: .problem, code: "nobody_replies", service: nil,
             text: localized(
-                "the broker works, but no service replies: they are stopped, or waiting for a server at startup",
-                "el broker funciona, pero ningún servicio responde: están detenidos "
-                    + "o esperan un servidor al arrancar"),
+                "the broker works, but no service replies: they are stopped, or cannot use the broker",
+                "el broker funciona, pero ningún servicio responde: están detenidos o no pueden usar el broker"),
             fix: localized(
                 "start the services; if they are running, their `/readyz` and logs show what they wait for. "
                     + "`dead-letter doctor` finds missing queues and bindings, and `bookings broker setup` creates them",

@@ -27,26 +27,34 @@ extension HealthChecks {
         let unknown = names.filter { queues[$0]?.consumers == nil }
         let isConsuming = idle.count + unknown.count < names.count
         let reporter = HealthReporter(rawValue: service)
-        let hasReplied = reporter.flatMap { replies.byService[$0] } != nil
-        if !hasReplied, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
+        let isRunning = reporter.map { !replies.started($0).isEmpty } ?? false
+        if let reporter, replies.byService[reporter] != nil, isFailing(service) {
+            // A service stops consuming while its server fails, and that failure already has a finding.
+            return nil
+        }
+        if !isRunning, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
-        // A service stops consuming while its server fails, and that failure already has a finding.
-        if isFailing(service) { return nil }
-        if let reporter, let count = replies.silentReplicas[reporter], count > 0 { return silent(count, of: service) }
+        if let reporter, replies.silent[reporter] != nil { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
     }
 
     private func stopped(_ service: String, _ reporter: HealthReporter?, _ idle: [String]) -> Finding {
-        let hasServer = reporter == .bookingIntake || reporter == .stats
-        let server = reporter.flatMap { hasServer ? $0.server(in: formatter.language) : nil } ?? "RabbitMQ"
-        let text = localized(
-            "\(service) is not consuming\(backlog(in: idle)). It is stopped, or waiting for \(server) at startup",
-            "\(service) no consume nada\(backlog(in: idle)). Está detenido, o espera a \(server) al arrancar")
-        let fix = localized(
-            "start \(service); if it is running, its `/readyz` and log show what it waits for",
-            "inicie \(service); si ya corre, su `/readyz` y su registro dicen qué espera")
-        return Finding(level: .problem, code: "stopped", service: service, text: text, fix: fix)
+        let isStarting = reporter.flatMap { replies.byService[$0] } != nil
+        let reason =
+            isStarting
+            ? localized("It is still starting", "Todavía está arrancando")
+            : localized("It is stopped, or cannot use RabbitMQ", "Está detenido, o no puede usar RabbitMQ")
+        let text =
+            localized("\(service) is not consuming", "\(service) no consume nada") + "\(backlog(in: idle)). \(reason)"
+        let start =
+            isStarting ? "" : localized("start \(service); if it is running, ", "inicie \(service); si ya corre, ")
+        let fix =
+            start
+            + localized("its `/readyz` and log show what it waits for", "su `/readyz` y su registro dicen qué espera")
+        return Finding(
+            level: .problem, code: "stopped", service: service, text: text, fix: fix,
+            fault: reporter.map(Incident.Kind.stopped))
     }
 
     private func unresponsive(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
@@ -59,22 +67,8 @@ extension HealthChecks {
         let fix = localized(
             "check again; then read its `/readyz` and its log, and restart \(service). Nothing is lost",
             "revise de nuevo; luego lea su `/readyz` y su registro, y reinicie \(service). No se pierde nada")
-        return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
-    }
-
-    private func silent(_ count: Int, of service: String) -> Finding {
-        let replicas = formatter.count(count, "replica", "réplica")
-        let text = localized(
-            "\(service) has \(replicas) without a reply, frozen or overloaded. Messages that such a replica holds wait",
-            "\(service) tiene \(replicas) sin respuesta, por congelamiento o sobrecarga. "
-                + "Los mensajes que retiene esperan"
-        )
-        let fix = localized(
-            "restart the replica whose `/readyz` does not respond, or wait until the broker disconnects it. "
-                + "Nothing is lost",
-            "reinicie la réplica cuyo `/readyz` no responde, o espere a que el broker la desconecte. "
-                + "No se pierde nada")
-        return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
+        return Finding(
+            level: .problem, code: "no_reply", service: service, text: text, fix: fix, fault: .silent(reporter))
     }
 
     private func unconsumed(_ service: String, _ idle: [String]) -> Finding {
@@ -85,7 +79,8 @@ extension HealthChecks {
         let fix = localized(
             "check its `/readyz` and its log; if they show no cause, restart \(service)",
             "su `/readyz` y su registro dicen por qué; si no, reinicie \(service)")
-        return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix)
+        let fault = HealthStep.of(queue: idle[0]).map(Incident.Kind.stalled)
+        return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix, fault: fault)
     }
 
     private func unreportedQueues(_ service: String, _ unknown: [String]) -> Finding {

@@ -19,7 +19,7 @@ extension HealthChecks {
     private func waiting(
         _ kind: KeyPath<ServiceHealth, ServiceHealth.Waiting?>, in reporter: HealthReporter
     ) -> HealthReport.Waiting {
-        guard let health = replies.byService[reporter], let waiting = health[keyPath: kind] else { return .init() }
+        guard let health = replies.backlogs(of: reporter), let waiting = health[keyPath: kind] else { return .init() }
         let seconds = waiting.since.map { max(0, Int(health.at.milliseconds - $0.milliseconds) / 1_000) }
         return HealthReport.Waiting(
             count: waiting.count, since: waiting.since, seconds: seconds, oldest: waiting.oldest)

@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 
-/// Evaluates the services' replies to the health query. This file determines the states of steps and servers, and the
+/// Evaluates the replicas' replies to the health query. This file determines the states of steps and servers, and the
 /// extensions produce the findings.
 struct HealthChecks {
     typealias Finding = HealthReport.Finding
@@ -18,7 +18,7 @@ struct HealthChecks {
         self.replies = replies
         formatter = LocalizedFormatter(language: language)
         queues = replies.queues
-        missing = Set(replies.byService.values.flatMap { $0.missing ?? [] })
+        missing = Set(replies.byService.values.joined().flatMap { $0.missing ?? [] })
     }
 
     func step(_ step: HealthStep) -> HealthReport.Step {
@@ -28,7 +28,7 @@ struct HealthChecks {
         let isMinimumKnown = counts.contains(0) || !counts.contains(nil)
         let consumers = isMinimumKnown ? counts.compactMap(\.self).min() : nil
         let messages = messages(in: names)
-        let isStuck = isFailing(step.service) || isUnready(step) || stalls.contains { step.queues.contains($0.queue) }
+        let isStuck = isFailing(step.service) || isUnready(step) || stalls.contains { names.contains($0.queue) }
         let state: HealthReport.State =
             switch consumers {
             case nil: .unknown
@@ -39,25 +39,31 @@ struct HealthChecks {
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
     }
 
-    /// The states of a service's servers. The first dependency in a reply is the service's main server.
-    func servers(of reporter: HealthReporter) -> [HealthReport.Server] {
-        let own = reporter.server(in: formatter.language)
-        let dependencies = replies.byService[reporter]?.dependencies ?? []
-        guard !dependencies.isEmpty else {
-            return [HealthReport.Server(name: own, service: reporter.rawValue, state: .unknown, detail: nil)]
-        }
-        return dependencies.enumerated().map { index, dependency in
-            let speed: HealthReport.State = dependency.isSlow == true ? .slow : .ok
-            return HealthReport.Server(
-                name: index == 0 ? own : dependency.name, service: reporter.rawValue,
-                state: dependency.problem == nil ? speed : .failing, detail: dependency.problem ?? dependency.note)
-        }
+    /// The state of a service's server, which is the best state that any replica reports.
+    func server(of reporter: HealthReporter) -> HealthReport.Server {
+        let views = replies.byService[reporter]?.compactMap(\.dependencies.first) ?? []
+        let working = views.filter { $0.problem == nil }
+        let best = working.first { $0.isSlow != true } ?? working.first ?? views.first
+        let state: HealthReport.State =
+            best.map { $0.problem != nil ? .failing : $0.isSlow == true ? .slow : .ok } ?? .unknown
+        return HealthReport.Server(
+            name: reporter.server(in: formatter.language), service: reporter.rawValue, state: state,
+            detail: best?.problem ?? best?.note)
     }
 
-    /// Whether a service reports a problem with a server, or is unresponsive.
+    /// Whether no replica of a service can use its server, or none replies.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
-        return replies.byService[reporter]?.hasFailingServer ?? isUnresponsive(reporter)
+        return reporter.hasServer && server(of: reporter).state == .failing || isUnresponsive(reporter)
+    }
+
+    /// Whether every replica has a problem that concerns one of the step's queues, or its whole service.
+    private func isUnready(_ step: HealthStep) -> Bool {
+        let replicas = step.reporter.map(replies.started) ?? []
+        return !replicas.isEmpty
+            && replicas.allSatisfy {
+                $0.problems?.contains { step.queues.contains($0.part) || queues[$0.part] == nil } == true
+            }
     }
 
     /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is
@@ -66,7 +72,7 @@ struct HealthChecks {
         guard replies.byService[reporter] == nil, !replies.awaited.contains(reporter),
             !missing.contains(QueueName.health(of: reporter))
         else { return false }
-        if reporter.hasServer { return true }
+        if reporter.hasServer || replies.silent[reporter] != nil { return true }
         guard case .noAnswer = replies.failures[reporter] else { return false }
         return replies.isListening(reporter)
     }

@@ -2,19 +2,21 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 
-/// Collects the services' replies to `query.health.SERVICE`, and the errors of the queries that failed.
+/// The replicas' replies to `query.health.SERVICE`, and the errors of the queries that failed.
 package struct HealthReplies: Sendable {
-    package var byService: [HealthReporter: ServiceHealth] = [:]
+    /// The latest reply of each replica that replies.
+    package var byService: [HealthReporter: [ServiceHealth]] = [:]
     package var failures: [HealthReporter: ClientError] = [:]
-    /// The currencies of all replicas that have replied. ``byService`` has the currency of only one replica per
-    /// service.
-    package var currencies: [HealthReporter: Set<Currency>] = [:]
     /// booking-intake's first reply, if it was queried again. The comparison shows whether its backlogs make progress.
     package var earlier: ServiceHealth?
     /// The services that have only just been queried, so that a missing reply is no problem yet.
     var awaited: Set<HealthReporter> = []
-    /// The number of each service's replicas that are connected to the broker, but have stopped replying.
-    var silentReplicas: [HealthReporter: Int] = [:]
+    /// The last reply of each replica that still receives queries, but has stopped replying.
+    var silent: [HealthReporter: [ServiceHealth]] = [:]
+    /// The services in which an unknown replica receives queries without replying.
+    var unanswered: Set<HealthReporter> = []
+    /// The number of each service's replicas that were lost in the last minute.
+    var losses: [HealthReporter: Int] = [:]
     /// The codes of the problems that may be transient and have not lasted long enough to be reported.
     var unconfirmedProblems: Set<String> = []
     /// Whether the broker has just accepted a connection. If not, a frozen broker can explain missing replies.
@@ -52,7 +54,7 @@ package struct HealthReplies: Sendable {
         await ask(
             timedOut.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
             timeout: timeout * 2)
-        let first = byService[.bookingIntake]
+        let first = backlogs(of: .bookingIntake)
         for recheck in 0..<Self.maxRechecks where !byService.isEmpty {
             let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
             let mayBeTransient = recheck == 0 || problems.allSatisfy { Self.transientProblems.contains($0.code) }
@@ -71,6 +73,12 @@ package struct HealthReplies: Sendable {
         }
     }
 
+    /// The replies of a service's replicas that have started.
+    func started(_ reporter: HealthReporter) -> [ServiceHealth] { byService[reporter]?.filter { !$0.isStarting } ?? [] }
+
+    /// A reply that has the counts of the service's waiting work, which are the same for all replicas.
+    func backlogs(of reporter: HealthReporter) -> ServiceHealth? { byService[reporter]?.first(where: \.hasBacklogs) }
+
     /// Whether a replica consumes the service's health queue.
     func isListening(_ reporter: HealthReporter) -> Bool {
         (queues[QueueName.health(of: reporter)]?.consumers ?? 0) > 0
@@ -80,22 +88,22 @@ package struct HealthReplies: Sendable {
         min(max(queues[QueueName.health(of: reporter)]?.consumers ?? 1, 1), Self.maxReplicas)
     }
 
-    /// Sends a query for each known replica. The broker distributes the queries to the replicas round-robin.
+    /// Sends a query for each consumer of a service's health queue. The broker distributes the queries round-robin.
     private mutating func ask(_ reporters: [HealthReporter], by client: BookingClient, timeout: Duration) async {
         let tasks = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
             (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout) })
         }
-        var latest: [HealthReporter: ServiceHealth] = [:]
+        var latest: [HealthReporter: [String: ServiceHealth]] = [:]
+        unanswered.subtract(reporters)
         for (reporter, task) in tasks {
             switch await task.value {
-            case .success(let health):
-                if latest[reporter] == nil { currencies[reporter] = [] }
-                currencies[reporter]?.insert(Currency(known: health.currency))
-                latest[reporter] = latest[reporter]?.addingProblems(of: health) ?? health
-            case .failure(let error): if byService[reporter] == nil { failures[reporter] = error }
+            case .success(let health): latest[reporter, default: [:]][health.replicaID] = health
+            case .failure(let error):
+                if case .noAnswer = error { unanswered.insert(reporter) }
+                if byService[reporter] == nil { failures[reporter] = error }
             }
         }
-        byService.merge(latest) { $1 }
+        byService.merge(latest.mapValues { Array($0.values) }) { $1 }
     }
 
     static func reply(
@@ -115,24 +123,16 @@ package struct HealthReplies: Sendable {
 
     /// The queues by name. Each queue is taken from the first reply that has its counts.
     var queues: [String: ServiceHealth.Queue] {
-        let all = HealthReporter.allCases.flatMap { byService[$0]?.queues ?? [] }
+        let all = HealthReporter.allCases.flatMap { byService[$0] ?? [] }.flatMap(\.queues)
         return Dictionary(all.map { ($0.queue, $0) }) { first, next in first.consumers == nil ? next : first }
     }
 }
 
 extension ServiceHealth {
-    var hasFailingServer: Bool { dependencies.contains { $0.problem != nil } }
-
-    /// Merges the problems that another replica of the service reports into this reply.
-    func addingProblems(of other: ServiceHealth) -> ServiceHealth {
-        var merged = self
-        let isWorse = other.hasFailingServer || !hasFailingServer && other.dependencies.contains { $0.isSlow == true }
-        if isWorse { merged.dependencies = other.dependencies }
-        merged.stalls = (stalls ?? []) + (other.stalls ?? [])
-        merged.problems = (problems ?? []) + (other.problems ?? [])
-        merged.warnings = (warnings ?? []) + (other.warnings ?? []).filter { warnings?.contains($0) != true }
-        merged.missing = (missing ?? []) + (other.missing ?? [])
-        merged.loss = loss ?? other.loss
-        return merged
-    }
+    /// Empty for a replica of 1.2 that has not started, and for releases before 1.1.
+    var replicaID: String { replica?.id ?? "" }
+    var isStarting: Bool { replica?.isStarting ?? (dependencies.first?.name == "startup") }
+    var hasBacklogs: Bool { commands != nil || pending != nil || letters != nil }
+    /// The error of the replica's server.
+    var serverError: String? { dependencies.lazy.compactMap(\.problem).first }
 }

@@ -9,6 +9,10 @@ extension HealthReport {
         return switch status {
         case .ok where findings.contains(where: { $0.code == "data_lost" }):
             LocalizedText("The services work, but data was lost.", "Los servicios funcionan, pero se perdieron datos.")
+        case .ok where findings.contains(where: { $0.code.hasPrefix("replica_") }):
+            LocalizedText(
+                "The services work, but some replicas need attention.",
+                "Los servicios funcionan, pero hay réplicas que requieren atención.")
         case .ok: LocalizedText("All is well.", "Todo está bien.")
         case .problem where problems == 1: LocalizedText("There is 1 problem.", "Hay 1 problema.")
         case .problem: LocalizedText("There are \(problems) problems.", "Hay \(problems) problemas.")
@@ -38,6 +42,9 @@ extension HealthReport.State {
         case .failing: LocalizedText("failing", "con fallas")
         case .off: LocalizedText("off (optional)", "apagado (opcional)")
         case .unknown: LocalizedText("unknown", "no se sabe")
+        case .starting: LocalizedText("starting", "arrancando")
+        case .stopping: LocalizedText("stopping", "deteniéndose")
+        case .silent: LocalizedText("no reply", "sin respuesta")
         }
     }
 }
@@ -45,6 +52,12 @@ extension HealthReport.State {
 extension HealthReport.Waiting {
     /// How long the oldest item has waited.
     package var age: String? { seconds.map(durationText) }
+}
+
+extension HealthReport.Replica {
+    /// Enough of the id to distinguish the replicas on one host.
+    package var shortID: String { id.map { String($0.prefix(6)) } ?? "?" }
+    package var age: String { uptime.map(durationText) ?? "?" }
 }
 
 /// A duration such as `4 min`. The units are the same in both languages.

@@ -16,16 +16,17 @@ package struct HealthReport: Encodable, Sendable {
         case ok
         /// Messages wait, and the queue has consumers.
         case busy
-        /// A server works, but responds late.
+        /// A server or a replica works, but responds late.
         case slow
         /// A queue has no consumer.
         case stopped
-        /// For a server, the server fails. For a step, the service does not reply, makes no progress, or has a failing
-        /// server.
+        /// No replica can use a server, a replica has met an error, or a step's work does not proceed.
         case failing
         /// An optional service is not running.
         case off
         case unknown
+        /// Only replicas have these states. A silent replica receives queries, but has stopped replying.
+        case starting, stopping, silent
 
         package var isProblem: Bool { self == .stopped || self == .failing }
     }
@@ -46,6 +47,19 @@ package struct HealthReport: Encodable, Sendable {
         package let name: String
         package let service: String
         package let state: State
+        package let detail: String?
+    }
+
+    /// One process of a service, as it has reported itself.
+    package struct Replica: Encodable, Sendable {
+        package let service: String
+        package let id: String?
+        package let host: String?
+        package let version: String
+        /// The seconds since the start.
+        package let uptime: Int?
+        package let state: State
+        /// The error or the delay that explains the state.
         package let detail: String?
     }
 
@@ -71,6 +85,8 @@ package struct HealthReport: Encodable, Sendable {
         package let text: String
         /// The recommended action. Commands are enclosed in backticks.
         package let fix: String
+        /// The incident that the finding begins or continues.
+        var fault: Incident.Kind?
 
         private enum CodingKeys: String, CodingKey {
             case level, code, service, text
@@ -81,12 +97,13 @@ package struct HealthReport: Encodable, Sendable {
     package let status: Status
     package let steps: [Step]
     package let servers: [Server]
+    package let replicas: [Replica]
     package let pending: Waiting
     package let commands: Waiting
     package let letters: Waiting
     package let quarantined: Waiting
     package let retries: Waiting
-    /// The release of each service that has replied, by service name.
+    /// The release of one replica of each service that has replied, by service name.
     package let versions: [String: String]
     /// Problems come before notes, and causes before their effects.
     package let findings: [Finding]
@@ -95,20 +112,21 @@ package struct HealthReport: Encodable, Sendable {
     package init(_ replies: HealthReplies, in language: Language) {
         let checks = HealthChecks(replies, in: language)
         steps = HealthStep.allCases.map(checks.step)
-        servers = HealthReporter.allCases.filter(\.hasServer).flatMap(checks.servers)
+        servers = HealthReporter.allCases.filter(\.hasServer).map(checks.server)
+        replicas = HealthReporter.allCases.flatMap(checks.replicas)
         pending = checks.pending
         commands = checks.commands
         letters = checks.letters
         quarantined = checks.quarantined
         retries = checks.retries
-        versions = Dictionary(uniqueKeysWithValues: replies.byService.map { ($0.key.rawValue, $0.value.version) })
+        versions = Dictionary(replicas.map { ($0.service, $0.version) }) { first, _ in first }
         guard !replies.byService.isEmpty else {
             findings = [checks.noReply]
             status = .unreachable
             return
         }
         let all =
-            checks.topologyFindings + checks.serverFindings + checks.currencyFindings + checks.readinessFindings
+            checks.topologyFindings + checks.serverFindings + checks.currencyFindings + checks.replicaFindings
             + checks.lossFindings + checks.warningFindings + checks.serviceFindings + checks.progressFindings
             + checks.waitingFindings
         let problems = all.filter { $0.level == .problem && !replies.unconfirmedProblems.contains($0.code) }

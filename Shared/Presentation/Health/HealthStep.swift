@@ -34,6 +34,11 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
         queue == QueueName.deadLetters ? HealthReporter.deadLetter.rawValue : String(queue.prefix { $0 != "." })
     }
 
+    /// The step that has a queue, or else the first step of the queue's service.
+    static func of(queue: String) -> HealthStep? {
+        allCases.first { $0.queues.contains(queue) } ?? allCases.first { $0.service == service(consuming: queue) }
+    }
+
     package var name: LocalizedText {
         switch self {
         case .requests: LocalizedText("requests", "solicitudes")

@@ -128,11 +128,10 @@ package struct RequestContext: Sendable {
 
     /// A warning that the service is not ready, so the page may be out of date.
     @HTMLBuilder private var warning: HTML {
-        let problems = visitor.mayRead ? site.service.health.report : []
-        if !problems.isEmpty {
+        if visitor.mayRead, let cause = site.service.health.report.first {
             alert(
                 localized(
-                    "This service is not ready, so the page may be out of date. \(problems.joined(separator: "; "))",
+                    "This service is not ready, so the page may be out of date. \(cause)",
                     "El servicio no está listo; los datos pueden ser de antes."))
         }
     }

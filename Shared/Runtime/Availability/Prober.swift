@@ -12,6 +12,8 @@ final class Prober: Sendable {
         var failedRounds = 0
         /// The number of consecutive checks that have passed, but slowly.
         var slowChecks = 0
+        /// The duration of the latest check; zero if that check has failed.
+        var delay = Duration.zero
         var responses = 0
         var hasPassed = false
         /// Only a successful check clears the error.
@@ -49,6 +51,9 @@ final class Prober: Sendable {
     /// The server's error, once the outage has lasted long enough for a handover.
     var lastingProblem: String? { results.withLock { $0.failedRounds >= Self.failureThreshold ? $0.error : nil } }
 
+    /// The server's latest response time; zero during an outage.
+    var delay: Duration { results.withLock { $0.error == nil ? $0.delay : .zero } }
+
     /// Whether a check is in progress.
     var isRunning: Bool { results.withLock(\.isRunning) }
 
@@ -77,12 +82,13 @@ final class Prober: Sendable {
         let start = ContinuousClock.now
         var problem: String?
         do { try await probe.check() } catch { problem = (error as? DependencyUnavailable)?.reason ?? "\(error)" }
-        let isSlow = problem == nil && .now - start >= Self.slowThreshold.duration
+        let delay = problem == nil ? .now - start + probe.delay() : .zero
         results.withLock { results in
             results.isRunning = false
             results.error = problem
             results.hasPassed = problem == nil
-            results.slowChecks = isSlow ? results.slowChecks + 1 : 0
+            results.delay = delay
+            results.slowChecks = delay >= Self.slowThreshold.duration ? results.slowChecks + 1 : 0
             if problem == nil { results.failedRounds = 0 }
         }
     }

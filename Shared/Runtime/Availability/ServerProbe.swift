@@ -3,19 +3,22 @@
 package struct ServerProbe: Sendable {
     let name: String
     let responses: @Sendable () -> Int
+    let delay: @Sendable () -> Duration
     let check: @Sendable () async throws -> Void
 
     /// - Parameters:
     ///   - name: the server's name in `/readyz`.
     ///   - responses: counts the server's responses to any request of this replica. While the count rises, a check
     ///     that takes long means that the server is slow, not unavailable.
+    ///   - delay: the server's response time, for a check that does not contact the server itself.
     ///   - check: throws unless the server can do the service's work.
     package init(
         _ name: String, responses: @escaping @Sendable () -> Int = { 0 },
-        check: @escaping @Sendable () async throws -> Void
+        delay: @escaping @Sendable () -> Duration = { .zero }, check: @escaping @Sendable () async throws -> Void
     ) {
         self.name = name
         self.responses = responses
+        self.delay = delay
         self.check = check
     }
 }
@@ -23,7 +26,7 @@ package struct ServerProbe: Sendable {
 /// The state of a server, as one replica sees it. Consuming, readiness, metrics and health replies all read this state.
 enum ServerState: Equatable {
     case working
-    /// The server responds late. The replica stays ready and keeps consuming.
+    /// The server responds late. The replica stays ready, and consumes with a lower priority.
     case slow
     case unavailable(String)
 

@@ -44,9 +44,9 @@ struct AckTracker {
         return done.last?.tag
     }
 
-    /// Whether all messages would be done if these positions were done.
-    func isEmpty(after positions: [Int]) -> Bool {
-        lowWaterMark + doneOutOfOrder.union(positions).count(where: { $0 > lowWaterMark }) == lastPosition
+    /// How many positions would remain if these positions were done.
+    func remaining(after positions: [Int]) -> Int {
+        lastPosition - lowWaterMark - doneOutOfOrder.union(positions).count(where: { $0 > lowWaterMark })
     }
 
     /// Records all positions as done, including those of messages that are still being handled.

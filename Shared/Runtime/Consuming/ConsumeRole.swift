@@ -20,6 +20,7 @@ struct ConsumeRole: ConnectionRole {
     let buffer: DeliveryBuffer
     let workload: Workload
     let topology: TopologyDeclaration
+    private let health: Health
     var machine: ConsumerStateMachine
     /// The latest term that has ended with an orderly close of its channel.
     private(set) var releasedTerm: LeaseTerm?
@@ -31,12 +32,12 @@ struct ConsumeRole: ConnectionRole {
     private var lastError: AMQPError?
     private var lastAcknowledged = ContinuousClock.now
 
-    init(_ subscription: Subscription, _ buffer: DeliveryBuffer, _ workload: Workload, _ topology: TopologyDeclaration)
-    {
+    init(_ subscription: Subscription, _ buffer: DeliveryBuffer, _ workload: Workload, _ service: ServiceContext) {
         self.subscription = subscription
         self.buffer = buffer
         self.workload = workload
-        self.topology = topology
+        topology = service.topology
+        health = service.health
         machine = ConsumerStateMachine(ConsumerOptions(subscription), at: .now)
     }
 
@@ -82,7 +83,7 @@ struct ConsumeRole: ConnectionRole {
 
     mutating func pause(on connection: inout AMQPConnection) throws(AMQPError) {
         let now = ContinuousClock.now
-        if !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) {
+        if !arrived.isEmpty, !machine.withholdsDeliveries(at: now) {
             // The workers get the deliveries all at once, so that they form one batch.
             buffer.put(arrived)
             arrived.removeAll(keepingCapacity: true)
@@ -105,6 +106,7 @@ struct ConsumeRole: ConnectionRole {
         guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
         // The broker refuses `basic.get` (405) if the queue has a single active consumer.
         let slowly = slowly && !subscription.isQuery && lastError?.code != .server(405)
+        machine.grade = health.slowness.grade
         try perform(machine.start(isWithdrawn: workload.isWithdrawn, slowly: slowly, at: .now), on: &connection)
     }
 
@@ -120,9 +122,15 @@ struct ConsumeRole: ConnectionRole {
         try perform(machine.stop(), on: &connection)
     }
 
-    /// Adapts the prefetch to the backlog, and then acknowledges the handled messages.
+    /// Adapts the priority to the replica's speed and the prefetch to the backlog, and then acknowledges the handled
+    /// messages.
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
-        let actions = machine.adaptPrefetch(finished: buffer.finished, isShuttingDown: buffer.isClosed, at: .now)
+        let (finished, isShuttingDown) = (buffer.finished, buffer.isClosed)
+        machine.grade = health.slowness.grade
+        var actions = isShuttingDown ? [] : machine.adaptPriority(finished: finished, withheld: arrived.count, at: .now)
+        if actions.isEmpty {
+            actions = machine.adaptPrefetch(finished: finished, isShuttingDown: isShuttingDown, at: .now)
+        }
         try perform(actions, on: &connection)
         if actions == [.closeChannel] { try start(on: &connection, slowly: false) }
         try readAhead(on: &connection)

@@ -25,7 +25,7 @@ struct Consumer: Sendable {
             }
         let thread: ConnectionThread? =
             if case .publisher = subscription.thread { shared.connection.thread } else { nil }
-        let role = ConsumeRole(subscription, buffer, workload, service.topology)
+        let role = ConsumeRole(subscription, buffer, workload, service)
         connection = service.connection(
             "consume \(queue)", .consumer(queue: queue, isFirst: isFirst), role, thread: thread)
     }

@@ -4,6 +4,9 @@ package protocol ConsumerLease: Sendable {
     /// See ``Settings/brokerFailoverTime()``.
     var failoverTime: Duration { get }
 
+    /// Whether a much faster replica is running, to which this replica should leave the leases.
+    var isOutpaced: Bool { get }
+
     func status(of queue: String) async throws -> LeaseStatus
 
     /// Begins the next term, unless the lease was renewed or acquired since `status` was read. Messages of earlier

@@ -10,6 +10,8 @@ struct ConsumerOptions {
     /// `nil` for queries, which replicas share equally because a client waits for each reply.
     var priority: Int64?
     var needsLease: Bool
+    /// False for health queries, which must reach every replica.
+    var avoidsSlowReplica: Bool
     /// True if messages are handled singly. A slow message must then neither use up the prefetch nor cause the
     /// redelivery of later messages.
     var acknowledgesOutOfOrder: Bool
@@ -19,6 +21,13 @@ struct ConsumerOptions {
         maxPrefetch = subscription.prefetch
         priority = subscription.isQuery ? nil : Self.processPriority
         needsLease = subscription.lease != nil
+        avoidsSlowReplica = !subscription.isHealthQuery
         acknowledgesOutOfOrder = subscription.batchLimit == 1
+    }
+
+    /// The consumer priority of a replica with a ``Slowness/grade``. Each grade is below all priorities of the previous
+    /// grade. RabbitMQ treats a consumer without a priority as 0.
+    func priority(atGrade grade: Int) -> Int64? {
+        grade == 0 ? priority : (priority ?? 0) - Int64(grade) * ConsumerStateMachine.maxPriority
     }
 }

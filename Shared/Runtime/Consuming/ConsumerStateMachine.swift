@@ -61,6 +61,11 @@ struct ConsumerStateMachine {
     private var lastDeliveryAt: Instant
     private(set) var deliveries = 0
     private var deliveriesAtPhantomCheck = 0
+    /// The replica's ``Slowness/grade``.
+    var grade = 0
+    /// The grade that has determined the priority of the current consumer.
+    private var subscribedGrade = 0
+    private var handover: Handover?
 
     init(_ options: ConsumerOptions, at now: Instant) {
         self.options = options
@@ -90,6 +95,7 @@ struct ConsumerStateMachine {
         state = .stopped
         generation += 1
         acks = AckTracker()
+        handover = nil
     }
 
     private mutating func beginChannel(at now: Instant) {
@@ -107,7 +113,12 @@ struct ConsumerStateMachine {
 
     private mutating func endSlowStart() -> Action {
         state = .consuming
-        return .subscribe(prefetch: prefetch.size, priority: options.priority)
+        return subscribe()
+    }
+
+    private mutating func subscribe() -> Action {
+        subscribedGrade = options.avoidsSlowReplica ? grade : 0
+        return .subscribe(prefetch: prefetch.size, priority: options.priority(atGrade: subscribedGrade))
     }
 
     // MARK: Messages
@@ -172,18 +183,21 @@ struct ConsumerStateMachine {
     mutating func adaptPrefetch(finished: [Delivery], isShuttingDown: Bool, at now: Instant) -> [Action] {
         guard state == .consuming, !isShuttingDown else { return [] }
         prefetch.record(acks, now: now)
-        if prefetch.isOversized { return acks.isEmpty(after: positions(of: finished)) ? [.closeChannel] : [] }
+        var areAllHandled: Bool { acks.remaining(after: positions(of: finished)) == 0 }
+        if prefetch.isOversized { return areAllHandled ? [.closeChannel] : [] }
         guard acks.count >= prefetch.size, !finished.isEmpty, prefetch.size < prefetchLimit else { return [] }
         let limit = min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largestSize))
-        let areAllHandled = acks.isEmpty(after: positions(of: finished))
-        guard prefetch.grow(upTo: limit, lowWaterMark: acks.lowWaterMark, areAllHandled: areAllHandled, now: now) else {
+        let isReady = areAllHandled
+        guard prefetch.grow(upTo: limit, lowWaterMark: acks.lowWaterMark, areAllHandled: isReady, now: now) else {
             return []
         }
-        return [.cancel, .subscribe(prefetch: prefetch.size, priority: options.priority)]
+        return [.cancel, subscribe()]
     }
 
-    /// Whether acknowledgements must wait, so that no message arrives before the prefetch grows.
-    func withholdsAcks(at now: Instant) -> Bool { prefetch.isWaiting(at: now) == true }
+    /// Whether acknowledgements must wait, so that no message arrives before the consumer is replaced.
+    func withholdsAcks(at now: Instant) -> Bool {
+        prefetch.isWaiting(at: now) == true || handover?.withholdsAcks(at: now) == true
+    }
 
     /// Reduces the prefetch limit if the total size of the unacknowledged messages exceeds `maxBytes`.
     /// - Returns: whether the limit has changed. Reconnecting with the same limit would only deliver the same messages
@@ -194,6 +208,24 @@ struct ConsumerStateMachine {
         guard safeLimit < prefetchLimit else { return false }
         prefetchLimit = safeLimit
         return true
+    }
+
+    // MARK: Priority
+
+    /// Replaces the consumer if the ``grade`` has changed, and completes a ``Handover``. A replica that has become
+    /// faster waits until it happens to hold no message.
+    /// - Parameters:
+    ///   - finished: the handled deliveries that await their acknowledgement.
+    ///   - withheld: the number of deliveries that have not been passed to the workers.
+    mutating func adaptPriority(finished: [Delivery], withheld: Int, at now: Instant) -> [Action] {
+        let isOutdated = state == .consuming && options.avoidsSlowReplica && grade != subscribedGrade
+        // Closing the channel would discard the queries that were read ahead. Queries expire, so the messages of a
+        // cancelled consumer need no protection.
+        if isOutdated, options.priority == nil { return [.cancel, subscribe()] }
+        if term == nil { handover = isOutdated && grade > subscribedGrade ? handover ?? Handover(start: now) : nil }
+        guard isOutdated || handover != nil else { return [] }
+        let requeued = handover?.withholdsDeliveries(at: now) == true ? withheld : 0
+        return acks.remaining(after: positions(of: finished)) == requeued ? [.closeChannel] : []
     }
 
     // MARK: Periodic checks
@@ -245,6 +277,12 @@ struct ConsumerStateMachine {
         state = .leased(term)
     }
 
+    /// Begins to end the term, because a faster replica can take the lease. A new term is kept for a while, since the
+    /// faster replica has just failed to take it.
+    mutating func yieldLease(at now: Instant) {
+        if term != nil, now - subscribedAt > .seconds(5) { handover = handover ?? Handover(start: now) }
+    }
+
     /// Ends the term `number`, because a batch could not be stored or the lease was taken over. A later term is not
     /// affected.
     func end(term number: Int) -> [Action] { term?.number == number ? stop() : [] }
@@ -265,7 +303,12 @@ extension ConsumerStateMachine {
         return acks.isEmpty && !hasGrownPrefetch
     }
 
-    /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.
+    /// Whether new deliveries are withheld from the workers.
+    func withholdsDeliveries(at now: Instant) -> Bool {
+        isCollectingFirstBatch(at: now) || handover?.withholdsDeliveries(at: now) == true
+    }
+
+    /// Whether the first batch of a term is incomplete.
     func isCollectingFirstBatch(at now: Instant) -> Bool {
         guard let term else { return false }
         return acks.lastPosition < term.firstBatchSize && now - subscribedAt < LeaseTerm.firstBatchTimeout

@@ -43,54 +43,69 @@ struct Consumers: Service, CustomStringConvertible {
         let queries = access.consumers.filter(\.subscription.usesFairQueuing).map(\.buffer)
         service.registry.observe("caramelo.read_ahead_queries") { Double(queries.reduce(0) { $0 + $1.count }) }
         for await _ in opening {}
-        guard !Task.isCancelled, await prepare() else { return }
-        service.health.report("service", nil)
+        if Task.isCancelled { return }
         await withTaskGroup { group in
-            group.addTask { await connect() }
-            group.addTask { await access.quarantine.run() }
-            group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
             group.addTask { await drainOnShutdown() }
-            await forEachConsumer { await $0.work(access) }
-            await plan.finish(access)
+            // Health queries are answered from the start, so that a replica that cannot start is visible.
+            group.addTask { await connect(healthConsumers, after: healthConnections) }
+            async let reporting: Void = forEach(healthConsumers) { await $0.work(access) }
+            let isPrepared = await prepare()
+            if isPrepared {
+                service.health.report(Health.service, nil)
+                group.addTask { await connect(workConsumers, after: supportingConnections, service.health.recordStart) }
+                group.addTask { await access.quarantine.run() }
+                group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
+            }
+            await forEach(isPrepared ? workConsumers : []) { await $0.work(access) }
+            await reporting
+            if isPrepared { await plan.finish(access) }
             await access.replier.finish()
             for connection in supportingConnections { await connection.stop() }
             group.cancelAll()
         }
     }
 
+    private var healthConsumers: [Consumer] { access.consumers.filter(\.subscription.isHealthQuery) }
+    private var workConsumers: [Consumer] { access.consumers.filter { !$0.subscription.isHealthQuery } }
+
+    /// The connections that a reply to a health query needs. The shared publisher is the first.
+    private var healthConnections: [any ManagedConnection] {
+        [access.publisher.connection] + access.replier.connections + [access.inspector.connection]
+    }
+
     /// The connections that do not consume. The shared publisher is the first.
     private var supportingConnections: [any ManagedConnection] {
-        let shared = access.publisher.connection
-        let publishers = [shared] + access.consumers.map(\.publisher.connection).filter { $0 !== shared }
+        let publishers = access.consumers.map(\.publisher.connection).filter { $0 !== access.publisher.connection }
         // Only a service that keeps commands in order uses the auxiliary connection, to check that queues are drained.
         let drainCheck = plan.subscriptions.contains { $0.lease != nil } ? [access.auxiliary] : []
-        return publishers + access.replier.connections + [access.inspector.connection] + drainCheck
-            + service.clientConnections.all
+        return healthConnections + publishers + drainCheck + service.clientConnections.all
     }
 
     /// Opens the connections. The first connection declares the topology, which the other connections need. Consuming
     /// begins last, so that a replica that cannot open all of its connections takes no message that it cannot finish.
-    private func connect() async {
-        for stage in [supportingConnections.prefix(1), supportingConnections.dropFirst()] {
+    private func connect(
+        _ consumers: [Consumer], after connections: [any ManagedConnection], _ whenOpen: () -> Void = {}
+    ) async {
+        for stage in [connections.prefix(1), connections.dropFirst()] {
             for connection in stage { await connection.start() }
             for connection in stage { guard (try? await connection.ready()) != nil else { return } }
         }
-        await forEachConsumer { await $0.connection.run() }
+        whenOpen()
+        await forEach(consumers) { await $0.connection.run() }
     }
 
-    private func forEachConsumer(_ body: @escaping @Sendable (Consumer) async -> Void) async {
+    private func forEach(_ consumers: [Consumer], _ body: @escaping @Sendable (Consumer) async -> Void) async {
         await withDiscardingTaskGroup { group in
-            for consumer in access.consumers { group.addTask { await body(consumer) } }
+            for consumer in consumers { group.addTask { await body(consumer) } }
         }
     }
 
     /// The background jobs that the consumers of every service need.
     private var runtimeJobs: [BackgroundJob] {
-        let healthQueues = plan.subscriptions.map(\.queue).filter(
-            HealthReporter.allCases.map(QueueName.health).contains)
-        return healthQueues.map(access.inspector.majorityJob) + [
+        healthConsumers.map { access.inspector.majorityJob(fetchingFrom: $0.queue) } + [
             access.topologyJob, access.bindingsJob, access.missingPartsJob, access.quarantineJob, access.loginJob,
-            DependencyWatch(plan: plan, broker: access).job, access.watchdog.job(limit: plan.hangLimit, service),
+            DependencyWatch(plan: plan, broker: access).job, SlownessWatch(broker: access).job,
+            access.watchdog.job(limit: plan.hangLimit, service),
         ]
     }
 
@@ -99,16 +114,13 @@ struct Consumers: Service, CustomStringConvertible {
     private func prepare() async -> Bool {
         await cancelWhenGracefulShutdown {
             var attempt = 0
-            var responder: Task<Void, Never>?
-            defer { responder?.cancel() }
             while !Task.isCancelled {
                 do {
                     try await plan.prepare()
                     return true
                 } catch {
-                    service.health.report("service", "\(error)")
+                    service.health.report(Health.service, "\(error)")
                     service.logger.warning("not started yet", metadata: ["error": "\(error)"])
-                    if responder == nil { responder = Task { await StartupResponder(service, plan: plan)?.run() } }
                     try? await Task.sleep(for: min(Backoff.delay(attempt), .seconds(5)))
                     attempt += 1
                 }
@@ -120,8 +132,8 @@ struct Consumers: Service, CustomStringConvertible {
     private func drainOnShutdown() async {
         // If another part of the service fails, this wait is cancelled, which also starts the drain.
         try? await gracefulShutdown()
-        service.health.report("service", "stopping")
-        await forEachConsumer { consumer in
+        service.health.report(Health.service, "stopping")
+        await forEach(access.consumers) { consumer in
             consumer.buffer.close()
             await consumer.cancelQueries()
         }

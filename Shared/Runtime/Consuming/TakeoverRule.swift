@@ -33,6 +33,9 @@ struct TakeoverRule {
         return hasNoLiveConsumer || hasFailoverElapsed
     }
 
+    /// The age from which a replica considers a takeover. A slow replica lets a faster replica try first.
+    static func minAge(isOutpaced: Bool) -> Duration { isOutpaced ? idleAge + .seconds(1) : minAge }
+
     /// The time until a lease of this age is checked again.
     static func delay(atAge age: Duration) -> Duration {
         age < idleAge ? max(minAge - age, .milliseconds(250)) : .seconds(1)

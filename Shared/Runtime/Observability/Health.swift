@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLocking
+import Glibc
 import Logging
 import Metrics
 
@@ -16,8 +17,10 @@ package final class Health: Sendable {
     /// is shown.
     package enum Observer: CaseIterable, Sendable { case connection, consumer, lease, service }
 
+    private let measuredSlowness = Locked(Slowness())
+    private let hasStarted = Locked(false)
     private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
-    private let entries = Locked(["service": Entry(error: "starting")])
+    private let entries = Locked([Health.service: Entry(error: Health.starting)])
     private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
     private let warningsByPart = Locked<[String: String]>([:])
     private let prober = Locked<Prober?>(nil)
@@ -27,6 +30,10 @@ package final class Health: Sendable {
     private let start = ContinuousClock.now
     private let missing: MissingParts
     private let logger: Logger
+
+    /// The component under which the service's start and shutdown are reported.
+    static let service = "service"
+    private static let starting = "starting"
 
     init(missing: MissingParts, logger: Logger) {
         self.missing = missing
@@ -39,9 +46,19 @@ package final class Health: Sendable {
         return (prober.probe.name, state)
     }
 
+    var serverDelay: Duration { prober.withLock { $0 }?.delay ?? .zero }
+
+    var slowness: Slowness { measuredSlowness.withLock { $0 } }
+
+    func recordDelay(_ delay: Duration) { measuredSlowness.withLock { $0.record(delay) } }
+
     func observe(_ server: Prober?) { prober.withLock { $0 = server } }
 
-    /// Whether the broker or the service's server has failed within the last minute.
+    /// Records that the service is prepared and has the connections that its consumers need.
+    func recordStart() { hasStarted.withLock { $0 = true } }
+
+    /// Whether the broker or the service's server has failed, or the consumer priority has changed, within the last
+    /// minute.
     var hadRecentOutage: Bool { lastOutage.withLock { $0.map { .now - $0 < .seconds(60) } ?? false } }
 
     func recordOutage() { lastOutage.withLock { $0 = .now } }
@@ -91,7 +108,11 @@ package final class Health: Sendable {
 
     /// A line for each problem; empty if the service is ready.
     package var report: [String] {
-        var lines = problems().map { "\($0.part): \($0.error)" }
+        var problems = problems()
+        // Connections that have not been tried yet would only hide the cause.
+        let causes = problems.filter { $0.error != ConnectionMonitor.notConnectedYet }
+        if !causes.isEmpty { problems = causes }
+        var lines = problems.map { "\($0.part): \($0.error)" }
         if let server, let problem = server.state.problem { lines.insert("\(server.name): \(problem)", at: 0) }
         return lines + missing.required.map { "topology: \($0.absence)" }
     }
@@ -119,14 +140,28 @@ package final class Health: Sendable {
         return ServiceHealth.Stall(subscription.queue, seconds: seconds, error: entry.error)
     }
 
-    /// This replica's id and counters, from which a reader of two health replies computes its rates.
+    /// The error that keeps the replica from starting; `nil` if it has met no error.
+    var startupProblem: ServiceHealth.Problem? {
+        problems().first { ![Self.starting, ConnectionMonitor.notConnectedYet].contains($0.error) }
+    }
+
+    /// This replica's identity and state, and the counters from which a reader of two replies computes its rates.
     var replica: ServiceHealth.Replica {
         let handled = workloads.withLock { $0 }.map { ($0.subscription.queue, $0.workload.handledCount) }
         var replica = ServiceHealth.Replica(
             id: id, uptime: Int((.now - start) / .milliseconds(1)), handled: Dictionary(handled, uniquingKeysWith: +))
         replica.lostConnections = lostConnections.withLock { $0 }
+        replica.host = Self.hostName
+        replica.isStarting = !hasStarted.withLock { $0 }
+        replica.delay = slowness.reportedDelay.map { Int($0 / .milliseconds(1)) }
         return replica
     }
+
+    private static let hostName: String? = {
+        var name = [CChar](repeating: 0, count: 256)
+        guard gethostname(&name, name.count - 1) == 0 else { return nil }
+        return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
+    }()
 
     func workload(of queue: String) -> Workload? {
         workloads.withLock { $0.first { $0.subscription.queue == queue }?.workload }

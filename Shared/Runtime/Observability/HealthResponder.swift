@@ -19,16 +19,14 @@ private struct HealthResponder: Sendable {
         // Only samplers set this field.
         if queries.contains(where: { $0.message.omitsQueues != nil }) { service.shutdownNotice.recordSample() }
         async let queues = queries.allSatisfy { $0.message.omitsQueues == true } ? [] : queueCounts()
-        var health = await checked()
-        health.queues = await queues
         var replica = service.health.replica
+        var health = replica.isStarting == true ? starting(&replica) : await running(uptime: replica.uptime)
+        health.queues = await queues
         replica.isStopping = service.shutdownNotice.isStopping
+        replica.confirmations = service.registry.total(ofTimer: ServiceHealth.Confirmations.metric)
+            .map { ServiceHealth.Confirmations(count: $0.count, milliseconds: Int($0.seconds * 1_000)) }
         health.replica = replica
         health.currency = service.settings.currency.code
-        let isStarting = replica.uptime < ServiceHealth.stallSeconds * 1_000
-        let problems = service.health.problems(olderThan: Self.minProblemAge)
-            .filter { !isStarting || $0.error != ConnectionMonitor.notConnectedYet }
-        health.problems = problems.isEmpty ? nil : problems
         let warnings = service.health.warnings
         health.warnings = warnings.isEmpty ? nil : warnings
         let missing = service.topology.missing.all.map(\.name)
@@ -36,6 +34,23 @@ private struct HealthResponder: Sendable {
         let stalls = service.health.stalls
         health.stalls = stalls.isEmpty ? nil : stalls
         return queries.map { $0.reply(health) }
+    }
+
+    /// The reply has no `problems`, because a reader of release 1.2 would take every start for a fault.
+    private func starting(_ replica: inout ServiceHealth.Replica) -> ServiceHealth {
+        guard let problem = service.health.startupProblem else { return ServiceHealth(of: reporter) }
+        if problem.part == Health.service { return failed(problem.error) }
+        replica.startupError = "\(problem.part): \(problem.error)"
+        return ServiceHealth(of: reporter)
+    }
+
+    private func running(uptime: Int) async -> ServiceHealth {
+        var health = await checked()
+        let isNew = uptime < ServiceHealth.stallSeconds * 1_000
+        let problems = service.health.problems(olderThan: Self.minProblemAge)
+            .filter { !isNew || $0.error != ConnectionMonitor.notConnectedYet }
+        health.problems = problems.isEmpty ? nil : problems
+        return health
     }
 
     private func checked() async -> ServiceHealth {

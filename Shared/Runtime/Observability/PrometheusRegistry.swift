@@ -46,6 +46,12 @@ package final class PrometheusRegistry: MetricsFactory, Sendable {
         _ = find(label, "", dimensions) { ObservedGauge(read) }
     }
 
+    /// The number and the sum of the durations that a timer without dimensions has recorded; `nil` without the timer.
+    func total(ofTimer label: String) -> (count: Int, seconds: Double)? {
+        let key = Series(name: label.metricName + "_seconds", labels: "")
+        return state.withLock { $0.series[key] as? PrometheusHistogram }?.total
+    }
+
     private func find<S: PrometheusSeries>(
         _ label: String, _ suffix: String, _ dimensions: [(String, String)], _ make: () -> S
     ) -> S {

@@ -66,6 +66,8 @@ final class PrometheusHistogram: PrometheusSeries, TimerHandler {
         state = Locked(State(counts: Array(repeating: 0, count: bounds.count + 1)))
     }
 
+    var total: (count: Int, seconds: Double) { state.withLock { ($0.counts.reduce(0, +), $0.sum) } }
+
     func recordNanoseconds(_ duration: Int64) {
         let seconds = Double(duration) / 1e9
         let bucket = bounds.firstIndex { seconds <= $0 } ?? bounds.count

@@ -20,6 +20,8 @@ enum CrashLog {
         alarm(2)
         logger?.critical("crashed", metadata: ["signal": "\(String(cString: strsignal(number)))", "stack": "\(stack)"])
         raise(number)
+        // The first process of a container ignores signals for which it has no handler.
+        _exit(128 + number)
     }
 
     /// The return addresses in the form `FILE(+OFFSET)`, for addr2line. Swift's Glibc module omits execinfo.h.

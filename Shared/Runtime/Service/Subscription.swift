@@ -46,6 +46,8 @@ package struct Subscription: Sendable {
     /// Returns a disposition for each message of a batch, in order.
     package let handle: @Sendable ([Delivery]) async throws -> [Disposition]
 
+    var isHealthQuery: Bool { HealthReporter.allCases.contains { QueueName.health(of: $0) == queue } }
+
     /// The batch limit with fair queuing. The replies of a batch are sent together, so each query waits for the other
     /// queries in its batch.
     private static let maxQueryBatch = 32

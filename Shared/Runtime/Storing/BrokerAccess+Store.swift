@@ -11,6 +11,8 @@ extension BrokerAccess: StoreBroker {
         return publisher.monitor.isOpen && (holdsLease || replier.monitors.allSatisfy(\.isOpen))
     }
 
+    package var slownessGrade: Int { health.slowness.grade }
+
     package func conclude(_ dispositions: [(Delivery, Disposition)], from source: String)
         async throws(CancellationError)
     {

@@ -15,6 +15,9 @@ package protocol StoreBroker: Sendable {
     /// other replicas.
     var canConclude: Bool { get }
 
+    /// How slowly this replica works, from 0 for no noticeable delay. Each further grade is about four times slower.
+    var slownessGrade: Int { get }
+
     /// Applies the dispositions as a consumer would, and returns when the broker has confirmed the resulting messages.
     /// - Parameter source: the store's name in traces.
     /// - Throws: `CancellationError` if the service stops first.

@@ -104,7 +104,7 @@ extension Intake {
         for _ in 0..<rounds {
             try await execute("UPDATE consumers SET checked_at = now() - interval '1 hour'")
             for replica in replicas {
-                try await ConsumerRegistry(store: handlers.store).runOnce(replica)
+                try await ConsumerRegistry(inbox: handlers.inbox).runOnce(replica)
                 try await execute("UPDATE consumers SET checked_at = now() + interval '1 hour'")
             }
         }

@@ -15,6 +15,7 @@ final class InboxBroker: StoreBroker {
 
     let id: String
     let canConclude = true
+    let slownessGrade = 0
     private let isPublishing: Bool
     private let consumers: Int?
     private let pause: @Sendable (Int) async -> Void

@@ -19,7 +19,7 @@ private struct Situation {
             var health = ServiceHealth(of: reporter, at: Self.now)
             health.dependencies = [ServiceHealth.Dependency("server", problem: nil)]
             health.queues = queues
-            replies.byService[reporter] = health
+            replies.byService[reporter] = [health]
         }
     }
 
@@ -29,11 +29,11 @@ private struct Situation {
         _ prefix: String, messages: Int? = 0, consumers: Int?, by reporters: [HealthReporter] = HealthReporter.allCases
     ) {
         for reporter in reporters {
-            let queues = (replies.byService[reporter]?.queues ?? []).map { old in
+            let queues = (replies.byService[reporter]?[0].queues ?? []).map { old in
                 let isMeant = old.queue == prefix || old.queue.hasPrefix(prefix) && !old.queue.hasSuffix(".quarantine")
                 return isMeant ? ServiceHealth.Queue(old.queue, messages: messages, consumers: consumers) : old
             }
-            replies.byService[reporter]?.queues = queues
+            replies.byService[reporter]?[0].queues = queues
         }
     }
 
@@ -45,12 +45,23 @@ private struct Situation {
     }
 
     mutating func failServer(of reporter: HealthReporter) {
-        replies.byService[reporter]?.dependencies = [ServiceHealth.Dependency("server", problem: "it does not answer")]
+        replies.byService[reporter]?[0].dependencies = [
+            ServiceHealth.Dependency("server", problem: "it does not answer")
+        ]
+    }
+
+    /// Adds a replica on the host `pod-2`, which has run for a minute.
+    mutating func addReplica(of reporter: HealthReporter, _ change: (inout ServiceHealth) -> Void) {
+        var health = ServiceHealth(of: reporter, at: Self.now)
+        health.replica = .init(id: "second", uptime: 60_000, handled: [:])
+        health.replica?.host = "pod-2"
+        change(&health)
+        replies.byService[reporter, default: []].append(health)
     }
 
     mutating func pend(_ id: String, seconds: Int) {
-        replies.earlier = replies.byService[.bookingIntake]
-        replies.byService[.bookingIntake]?.pending = Self.waiting(id, seconds: seconds)
+        replies.earlier = replies.byService[.bookingIntake]?[0]
+        replies.byService[.bookingIntake]?[0].pending = Self.waiting(id, seconds: seconds)
     }
 
     static func waiting(_ id: String?, seconds: Int, count: Int = 4) -> ServiceHealth.Waiting {
@@ -91,8 +102,7 @@ private let cases: [Case] = [
         $0.set(QueueName.accepted, messages: 4, consumers: 0)
         $0.pend("night1", seconds: 200)
     },
-    Case("booking-intake consumes nothing", .problem, ["stopped booking-intake"], "stopped, or waiting for PostgreSQL")
-    {
+    Case("booking-intake consumes nothing", .problem, ["stopped booking-intake"], "stopped, or cannot use RabbitMQ") {
         $0.silence(.bookingIntake)
         $0.set("booking-intake.", consumers: 0)
     },
@@ -122,46 +132,46 @@ private let cases: [Case] = [
         $0.pend("b2", seconds: 299)
     },
     Case("a command waits", .problem, ["command_waits"], "10 min") {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 600)
     },
     Case("a command waits, and its age is rounded", .problem, ["command_waits"]) {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 600)
-        $0.replies.earlier = $0.replies.byService[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 600)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 601, count: 9)
     },
     Case("a burst of commands is being processed", .ok, ["command_waits"], "being processed") {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
-        $0.replies.earlier = $0.replies.byService[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 90, count: 80_000)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 90, count: 81_000)
     },
     Case("a cancellation waits for an unknown booking", .ok, []) {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 40)
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 40)
     },
     Case("a cancellation waits behind a backlog of requests", .ok, ["command_waits"]) {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 100)
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 100)
         $0.set(QueueName.requests, messages: 500, consumers: 2)
     },
     Case("a due command is not executed", .problem, ["command_waits"]) {
-        $0.replies.byService[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 20)
-        $0.replies.byService[.bookingIntake]?.due = Situation.waiting("7", seconds: 20)
-        $0.replies.earlier = $0.replies.byService[.bookingIntake]
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 20)
+        $0.replies.byService[.bookingIntake]?[0].due = Situation.waiting("7", seconds: 20)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
     },
     Case("two replicas are stuck", .problem, ["no_progress booking-intake"], "no progress for 25 s") {
-        $0.replies.byService[.bookingIntake]?.stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
+        $0.replies.byService[.bookingIntake]?[0].stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
     },
     Case("requests fail", .problem, ["messages_fail booking-intake"], "no such column") {
-        $0.replies.byService[.bookingIntake]?.stalls = [.init(QueueName.requests, error: "no such column")]
+        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.requests, error: "no such column")]
     },
     Case("one mail fails", .ok, []) {
-        $0.replies.byService[.notifier]?.stalls = [.init(QueueName.notifications, error: "greylisted")]
+        $0.replies.byService[.notifier]?[0].stalls = [.init(QueueName.notifications, error: "greylisted")]
     },
     Case("PostgreSQL has too few connections", .ok, ["restricted booking-intake"], "raise the limit") {
-        $0.replies.byService[.bookingIntake]?.warnings = [
+        $0.replies.byService[.bookingIntake]?[0].warnings = [
             .init("database connections", error: "PostgreSQL has reached a connection limit: too many clients")
         ]
     },
     Case("Redis has no connection left", .problem, ["server_fails stats"], "raise the limit") {
-        $0.replies.byService[.stats]?.dependencies = [.init("Redis", problem: "ERR max number of clients reached")]
+        $0.replies.byService[.stats]?[0].dependencies = [.init("Redis", problem: "ERR max number of clients reached")]
     },
     Case("the user has no connection left", .unreachable, ["refused"], "raise the limit") {
         $0.silence(by: .refused("NOT_ALLOWED - connection refused for user 'a': user connection limit (1) is reached"))
@@ -173,12 +183,12 @@ private let cases: [Case] = [
         $0.silence(by: .refused("logging in to broker:5672, vhost 'b', as 'a': NOT_ALLOWED - vhost b not found"))
     },
     Case("a listener refuses", .ok, ["listener_refuses"], "booking_outcomes with the key shop-7.confirmed") {
-        $0.replies.byService[.bookingIntake]?.refusals = [
+        $0.replies.byService[.bookingIntake]?[0].refusals = [
             .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)
         ]
     },
     Case("dead letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
-        $0.replies.byService[.deadLetter]?.letters = Situation.waiting("l1", seconds: 90_000)
+        $0.replies.byService[.deadLetter]?[0].letters = Situation.waiting("l1", seconds: 90_000)
         $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
@@ -195,19 +205,47 @@ private let cases: [Case] = [
         $0.silence(.assistant)
     },
     Case("two queues meet the same error", .problem, ["not_ready stats"], "stats.settled: OOM") {
-        $0.replies.byService[.stats]?.problems = [QueueName.figures, QueueName.checkpoints].map {
+        $0.replies.byService[.stats]?[0].problems = [QueueName.figures, QueueName.checkpoints].map {
             .init($0, error: "OOM")
         }
     },
     Case("a work queue is missing", .problem, ["topology_missing"], "bookings broker setup") {
         $0.set(QueueName.accepted, messages: nil, consumers: nil)
-        $0.replies.byService[.stats]?.missing = [QueueName.accepted]
+        $0.replies.byService[.stats]?[0].missing = [QueueName.accepted]
     },
     Case("unused queues are missing", .ok, ["topology_missing"], QueueName.questions) {
-        $0.replies.byService[.stats]?.missing = [QueueName.questions, "pricing.health"]
+        $0.replies.byService[.stats]?[0].missing = [QueueName.questions, "pricing.health"]
     },
     Case("a restore has lost data", .ok, ["data_lost booking-intake"], "lost-data.md") {
-        $0.replies.byService[.bookingIntake]?.loss = .init(from: Situation.now, to: Situation.now)
+        $0.replies.byService[.bookingIntake]?[0].loss = .init(from: Situation.now, to: Situation.now)
+    },
+    Case("one replica cannot use its server", .problem, ["not_ready notifier"], "notifier, 1 of 2 replicas (pod-2, ") {
+        $0.addReplica(of: .notifier) { $0.dependencies = [.init("mail", problem: "refused")] }
+    },
+    Case("a new replica starts", .ok, []) {
+        $0.addReplica(of: .stats) {
+            $0.replica = .init(id: "new", uptime: 3_000, handled: [:])
+            $0.replica?.isStarting = true
+        }
+    },
+    Case(
+        "a new replica has a wrong database", .ok, ["replica_starting booking-intake"], "cannot start: no such database"
+    ) {
+        $0.addReplica(of: .bookingIntake) {
+            $0.replica?.isStarting = true
+            $0.dependencies = [.init("PostgreSQL", problem: "no such database")]
+        }
+    },
+    Case("the only replica waits for its database", .problem, ["server_fails booking-intake"], "PostgreSQL: refused") {
+        $0.replies.byService[.bookingIntake] = nil
+        $0.set("booking-intake.", consumers: 0)
+        $0.addReplica(of: .bookingIntake) {
+            $0.replica?.isStarting = true
+            $0.dependencies = [.init("PostgreSQL", problem: "refused")]
+        }
+    },
+    Case("one replica is slow", .ok, ["replica_slow pricing"], "slow: delays of up to 520 ms") {
+        $0.addReplica(of: .pricing) { $0.replica?.delay = 520 }
     },
     Case("nobody replies", .unreachable, ["nobody_replies"]) { $0.silence() },
     Case("the services have never run", .unreachable, ["nobody_replies"]) { $0.silence(by: .nobodyServes("")) },
@@ -229,7 +267,7 @@ private struct HealthReportTests {
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }
         #expect(found == example.findings)
-        let isWell = example.status == .ok && !found.contains("data_lost booking-intake")
+        let isWell = example.status == .ok && !found.contains { $0.hasPrefix("data_lost") || $0.hasPrefix("replica_") }
         #expect((report.summary(in: .english) == "All is well.") == isWell)
         let text = report.findings.map { "\($0.text) \($0.fix)" }.joined(separator: "\n")
         #expect(example.words.isEmpty || text.contains(example.words))
@@ -256,14 +294,26 @@ private struct HealthReportTests {
     @Test("names each service that has a replica with another currency than booking-intake")
     func currencies() {
         var situation = Situation()
-        let euro = Currency(known: "EUR")
-        situation.replies.byService[.bookingIntake]?.currency = "EUR"
-        situation.replies.currencies = [.bookingIntake: [euro], .stats: [euro], .pricing: [euro]]
+        for reporter in HealthReporter.allCases { situation.replies.byService[reporter]?[0].currency = "EUR" }
         #expect(HealthReport(situation.replies, in: .english).findings.isEmpty)
-        situation.replies.currencies[.stats] = [euro, .cop]
+        situation.addReplica(of: .stats) { $0.currency = "COP" }
         let report = HealthReport(situation.replies, in: .english)
         #expect(report.status == .problem && report.findings.map(\.code) == ["currency_differs"])
         #expect(report.findings.first?.text == "stats runs with the currency COP, but booking-intake has EUR")
+    }
+
+    @Test("calls a server failed or slow only if all replicas do")
+    func servers() {
+        var situation = Situation()
+        situation.addReplica(of: .notifier) { $0.dependencies = [.init("mail", problem: "refused")] }
+        situation.addReplica(of: .stats) {
+            $0.dependencies = [.init("Redis", problem: nil)]
+            $0.dependencies[0].isSlow = true
+        }
+        let report = HealthReport(situation.replies, in: .english)
+        #expect(report.servers.allSatisfy { $0.state == .ok } && !report.steps.contains(where: \.state.isProblem))
+        #expect(!report.findings.contains { $0.fix.contains("wait") })
+        #expect(report.replicas.filter { $0.service == "notifier" }.map(\.state) == [.failing, .ok])
     }
 
     @Test("counts holds as requests")

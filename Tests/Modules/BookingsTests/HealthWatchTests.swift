@@ -15,16 +15,17 @@ struct HealthWatchTests {
         #expect(system.latest(.replicas(.changes)) == 2)
         #expect(system.latest(.rate(.pricing)) == Double(2 * WatchedInstallation.pricingRate))
         #expect(system.history.endedReplicas == 0 && system.history.backlog == 0)
+        #expect(system.latest(.bookingTime) == 40)
     }
 
     @Test(
-        "A lost replica is shown at once, is no problem, and is recovered by its successor",
+        "A lost replica is shown after two rounds, is no problem, and is recovered by its successor",
         arguments: [HealthReporter.pricing, .bookingIntake])
     func lost(_ service: HealthReporter) {
         var system = WatchedInstallation()
         system.replicas[service]?.removeFirst()
         system.watch(seconds: 11)
-        #expect(system.incidents == ["\(service.rawValue) lost a replica (2 → 1): not replaced for 10 s"])
+        #expect(system.incidents == ["\(service.rawValue) lost a replica (2 → 1): not replaced for 9 s"])
         #expect(system.problems.isEmpty)
         system.start(service)
         system.watch(seconds: 10)
@@ -75,7 +76,7 @@ struct HealthWatchTests {
         #expect(system.latest(.rate(.pricing)) == Double(WatchedInstallation.pricingRate))
         system.replicas[.pricing]?.removeFirst()
         system.watch(seconds: 2)
-        #expect(system.incidents == ["pricing lost a replica (2 → 1): not replaced for 8 s"])
+        #expect(system.incidents == ["pricing lost a replica (2 → 1): not replaced for 9 s"])
     }
 
     @Test("A queue without a consumer is a problem only if a takeover would have ended")
@@ -121,18 +122,6 @@ struct HealthWatchTests {
         system.replicas[.pricing] = pricing
         system.watch(seconds: 15)
         #expect(system.history.incidents.map(\.kind) == [.noReplies] && system.history.endedReplicas == 0)
-    }
-
-    @Test("Replicas of 1.0 are counted, but have no rate")
-    func previousRelease() {
-        var system = WatchedInstallation()
-        system.replicas[.pricing]?[0].isOld = true
-        system.watch(seconds: 15)
-        #expect(system.latest(.rate(.pricing)) == nil)
-        system.replicas[.pricing]?[1].isOld = true
-        system.watch(seconds: 15)
-        #expect(system.incidents.isEmpty && system.problems.isEmpty)
-        #expect(system.latest(.replicas(.pricing)) == 2 && system.latest(.rate(.pricing)) == nil)
     }
 
     @Test("Old samples and incidents are forgotten, but a lasting fault is not")

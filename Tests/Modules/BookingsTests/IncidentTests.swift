@@ -10,9 +10,8 @@ struct IncidentTests {
     private var system = WatchedInstallation()
     private var faults: [Incident.Kind] { system.history.incidents.filter(\.isFault).map(\.kind) }
 
-    @Test("A rollout is no fault, also from a release that announces no shutdown", arguments: [false, nil])
-    mutating func rollout(isStopping: Bool?) {
-        for index in 0...1 { system.replicas[.pricing]?[index].isStopping = isStopping }
+    @Test("A rollout is no fault")
+    mutating func rollout() {
         for _ in 1...2 {
             system.start(.pricing)
             system.watch(seconds: 4)
@@ -30,6 +29,49 @@ struct IncidentTests {
         system.replicas[.pricing]?.removeLast()
         system.watch(seconds: 4)
         #expect(faults == [.replicasLost(.pricing)])
+    }
+
+    @Test("Outdated counts of consumers are no loss")
+    mutating func outdatedCounts() {
+        for count in [1, 3, 2, 1, 0, 2] {
+            system.outdatedPricingCount = count
+            system.watch(seconds: 3)
+        }
+        #expect(system.incidents.isEmpty)
+    }
+
+    @Test("A slow replica is one incident, but replicas that are slow together are none")
+    mutating func slow() {
+        for index in 0...1 {
+            system.replicas[.stats]?[index].delay = 500
+            system.watch(seconds: 2)
+        }
+        system.replicas[.pricing]?[0].delay = 500
+        system.watch(seconds: 10)
+        system.replicas[.pricing]?[0].delay = nil
+        system.watch(seconds: 2)
+        #expect(system.incidents == ["pricing: a replica is slow: recovered after 10 s"])
+    }
+
+    @Test("A restart during an outage does not end the outage")
+    mutating func restartInOutage() {
+        system.isDatabaseDown = true
+        system.watch(seconds: 5)
+        for _ in 1...2 { system.stop(.bookingIntake) }
+        system.watch(seconds: 8)
+        system.start(.bookingIntake)
+        system.replicas[.bookingIntake]?[0].isStarting = true
+        system.watch(seconds: 8)
+        #expect(system.incidents.first == "PostgreSQL failed: not recovered for 24 s")
+        #expect(system.problems == ["server_fails"])
+    }
+
+    @Test("A missing queue is one incident, although it stalls other steps")
+    mutating func missingQueue() {
+        system.missingQueue = QueueName.notifications
+        system.unconsumedQueue = QueueName.aftersales
+        system.watch(seconds: 20)
+        #expect(faults == [.topologyMissing])
     }
 
     @Test("A kill during an orderly shutdown of another replica stays visible")
@@ -66,6 +108,7 @@ struct IncidentTests {
             system.watch(seconds: 2)
         }
         #expect(system.incidents == ["pricing lost a replica 3 times (2 → 1): recovered after 10 s"])
+        #expect(system.report.findings.map(\.code) == ["replica_crashes"])
     }
 
     @Test("Connections that several services lose together are blamed on the broker, unless a replica stays away")

@@ -10,11 +10,10 @@ struct WatchedInstallation {
         let id: String
         let start: Double
         var isFrozen = false
-        /// Nil for release 1.1.
-        var isStopping: Bool? = false
+        var isStopping = false
+        var isStarting = false
+        var delay: Int?
         var lostConnections = 0
-        /// Whether the replica has release 1.0, whose replies lack an id.
-        var isOld = false
     }
 
     var replicas: [HealthReporter: [Replica]] = [:]
@@ -22,10 +21,15 @@ struct WatchedInstallation {
     var isDatabaseDown = false
     /// A queue that no replica consumes.
     var unconsumedQueue: String?
+    var missingQueue: String?
+    /// The number of consumers that the counts report for each queue of pricing, if the counts are outdated.
+    var outdatedPricingCount: Int?
     /// The messages a second that each replica of pricing handles.
     static let pricingRate = 20
     private(set) var history = HealthHistory()
     private(set) var time = 0.0
+    /// The queries that frozen replicas have received.
+    private var unanswered: [(HealthReporter, askedAt: Double)] = []
     private var recent = RecentReplies(at: 0)
 
     /// Watches two replicas of each required service.
@@ -45,7 +49,7 @@ struct WatchedInstallation {
 
     /// Shuts the oldest replica down in an orderly way.
     mutating func stop(_ service: HealthReporter) {
-        replicas[service]?[0].isStopping? = true
+        replicas[service]?[0].isStopping = true
         watch(seconds: 2)
         replicas[service]?.removeFirst()
     }
@@ -62,10 +66,15 @@ struct WatchedInstallation {
                 // The broker's round-robin does not restart with each round.
                 let replica = all[(Int(time) + turns[service, default: 0]) % all.count]
                 turns[service, default: 0] += 1
-                if !replica.isFrozen {
+                if replica.isFrozen {
+                    unanswered.append((service, time))
+                } else {
                     recent.record(
                         .success(reply(of: replica, service, to: query)), of: service, askedAt: time, at: time + 0.1)
                 }
+            }
+            for (service, askedAt) in unanswered where time - askedAt == RecentReplies.timeout {
+                recent.record(.failure(.noAnswer("reply", within: .zero)), of: service, askedAt: askedAt, at: time)
             }
             if let sample = recent.sample(at: time + 0.5) { history.add(sample) }
             time += 1
@@ -80,10 +89,9 @@ struct WatchedInstallation {
         }
     }
 
-    var problems: [String] {
-        let report = HealthReport(history.latest?.replies ?? HealthReplies(), in: .english)
-        return report.findings.filter { $0.level == .problem }.map(\.code)
-    }
+    var report: HealthReport { HealthReport(history.latest?.replies ?? HealthReplies(), in: .english) }
+
+    var problems: [String] { report.findings.filter { $0.level == .problem }.map(\.code) }
 
     func latest(_ measure: HealthHistory.Measure) -> Double? { history.values[measure]?.last ?? nil }
 
@@ -91,10 +99,16 @@ struct WatchedInstallation {
         var health = ServiceHealth(of: service)
         let uptime = time - replica.start
         let handled = service == .pricing ? [QueueName.accepted: Int(uptime) * Self.pricingRate] : [:]
-        if !replica.isOld { health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled) }
+        health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled)
+        health.replica?.isStarting = replica.isStarting
+        health.replica?.delay = replica.delay
         health.replica?.isStopping = replica.isStopping
         health.replica?.lostConnections = replica.lostConnections
         guard service.hasServer else { return health }
+        health.missing = missingQueue.map { [$0] }
+        if service == .bookingIntake {
+            health.replica?.confirmations = .init(count: 3 * Int(uptime), milliseconds: 120 * Int(uptime))
+        }
         let problem = service == .bookingIntake && isDatabaseDown ? "it does not answer" : nil
         health.dependencies = [ServiceHealth.Dependency("server", problem: problem)]
         if query.omitsQueues != true { health.queues = queues }
@@ -108,7 +122,10 @@ struct WatchedInstallation {
             let service =
                 name.hasSuffix(".quarantine") || name == unconsumedQueue
                 ? nil : HealthReporter(rawValue: HealthStep.service(consuming: name))
-            return ServiceHealth.Queue(name, messages: 0, consumers: service.flatMap { replicas[$0]?.count } ?? 0)
+            let isHealthQueue = service.map(QueueName.health) == name
+            let consumers = service.flatMap { replicas[$0] }?.count { isHealthQueue || !$0.isStarting } ?? 0
+            let outdated = service == .pricing ? outdatedPricingCount : nil
+            return ServiceHealth.Queue(name, messages: 0, consumers: outdated ?? consumers)
         }
     }
 }

@@ -26,6 +26,7 @@ final class CommandInbox: MessageStore {
     let capacity = InboxCapacity()
     /// Is signalled when commands have begun to wait.
     let waiting = Signal()
+    private let outpaced = Locked(false)
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
     /// The time until which this replica is assumed to be moving a backlog from the broker into the inbox.
     private let backlogEnd = Locked(ContinuousClock.now)
@@ -34,6 +35,13 @@ final class CommandInbox: MessageStore {
 
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
+
+    /// Whether ``ConsumerRegistry`` knows a much faster replica, to which this replica leaves the leases and the
+    /// execution.
+    var isOutpaced: Bool {
+        get { outpaced.withLock { $0 } }
+        set { outpaced.withLock { $0 = newValue } }
+    }
 
     init(store: BookingStore, logins: Logins, failoverTime: Duration) {
         self.store = store

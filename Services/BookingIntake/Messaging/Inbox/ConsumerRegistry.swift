@@ -7,34 +7,64 @@ import CarameloRuntime
 /// Each replica regularly reports its consumers in the table `consumers`. Rows in excess of the broker's count are
 /// deleted. A consumer that has not reported for the failover time is considered lost, because the broker has requeued
 /// its messages by then.
+///
+/// The reports also tell a slow replica whether a faster replica is running.
 actor ConsumerRegistry {
-    private let store: BookingStore
-    private var reported: (ids: [String?], at: ContinuousClock.Instant)?
+    private let inbox: CommandInbox
+    private var reported: (ids: [String?], slowness: Int, at: ContinuousClock.Instant)?
+    private var fasterReplicaSince: ContinuousClock.Instant?
 
+    /// How long another replica must have been faster. Replicas that become slow together report that within this time.
+    private static let minLead = Duration.seconds(3)
     /// The interval between two reports.
     private static let reportSeconds = 5
     /// Whether a row's report is overdue. A consumer may miss one report before it counts as silent.
     private static let isOverdue: PostgresStatement =
         "checked_at < \(ago: .seconds(reportSeconds)) AND (silent_seconds > 0 OR checked_at < \(ago: .seconds(2 * reportSeconds)))"
 
-    init(store: BookingStore) { self.store = store }
+    private var store: BookingStore { inbox.store }
+
+    init(inbox: CommandInbox) { self.inbox = inbox }
+
+    func runOnce(_ broker: any StoreBroker) async throws {
+        let ids = QueueDrain.requestQueues.map(broker.consumerID)
+        let slowness = broker.slownessGrade
+        let start = ContinuousClock.now
+        try await report(ids, slowness, broker)
+        let hasFasterReplica = slowness == 0 ? false : try await hasReplica(fasterThan: slowness, besides: ids)
+        let since = fasterReplicaSince ?? start
+        fasterReplicaSince = hasFasterReplica ? since : nil
+        inbox.isOutpaced = hasFasterReplica && .now - since >= Self.minLead
+    }
+
+    /// Whether another replica has recently reported no delay, or a grade that is lower by two. A smaller difference
+    /// may be noise.
+    private func hasReplica(fasterThan slowness: Int, besides ids: [String?]) async throws -> Bool {
+        try await store.run(
+            """
+            SELECT FROM consumers WHERE slowness <= \(max(0, slowness - 2)) AND id <> ALL(\(ids.compactMap(\.self))::text[])
+                AND silent_seconds = 0 AND checked_at > \(ago: .seconds(Self.reportSeconds + 3))
+            """
+        ).first != nil
+    }
 
     /// Reports this replica's consumers if they have changed or a report is due, and then updates the rows of silent
     /// consumers.
-    func runOnce(_ broker: any StoreBroker) async throws {
-        let ids = QueueDrain.requestQueues.map(broker.consumerID)
-        if let reported, reported.ids == ids, .now - reported.at < .seconds(Self.reportSeconds) { return }
+    private func report(_ ids: [String?], _ slowness: Int, _ broker: any StoreBroker) async throws {
+        let isKnown = reported?.ids == ids && reported?.slowness == slowness
+        if isKnown, let reported, .now - reported.at < .seconds(Self.reportSeconds) { return }
         try await store.run(
             """
-            INSERT INTO consumers (id, queue)
-            SELECT * FROM unnest(\(ids.map { $0 ?? "" })::text[], \(QueueDrain.requestQueues)::text[]) c (id) WHERE id <> ''
-            ON CONFLICT (id) DO UPDATE SET checked_at = now(), silent_seconds = 0, misses = 0
+            INSERT INTO consumers (id, queue, slowness)
+            SELECT *, \(slowness)::bigint FROM unnest(\(ids.map { $0 ?? "" })::text[], \(QueueDrain.requestQueues)::text[]) c (id)
+            WHERE id <> ''
+            ON CONFLICT (id) DO UPDATE SET checked_at = now(), silent_seconds = 0, misses = 0, slowness = excluded.slowness
             """)
         for row in try await store.run("SELECT DISTINCT queue FROM consumers WHERE \(Self.isOverdue)") {
             let queue = try row.string("queue")
             if let count = await broker.consumers(of: queue) { try await recordSilence(in: queue, count: count) }
         }
-        reported = (ids, .now)
+        reported = (ids, slowness, .now)
     }
 
     /// Adds to the silence of the overdue rows, and deletes the rows that have exceeded the broker's count three times

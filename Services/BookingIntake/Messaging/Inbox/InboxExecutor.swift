@@ -13,10 +13,10 @@ struct InboxExecutor: Sendable {
 
     private var store: BookingStore { inbox.store }
 
-    /// Executes batches until no command is due, or the results could not be published. ``InboxMonitor`` wakes the
-    /// executor again while commands remain.
+    /// Executes batches until no command is due, or other replicas are better able to execute them. ``InboxMonitor``
+    /// wakes the executor again while commands remain.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        while !Task.isCancelled, broker.canConclude, try await executeBatch(broker) {
+        while !Task.isCancelled, broker.canConclude, !inbox.isOutpaced, try await executeBatch(broker) {
             try await inbox.yieldToConsumer()
         }
     }

@@ -24,10 +24,13 @@ extension BookingStore {
     private func check(on connection: PostgresConnection) async throws {
         let row = try await connection.statements { connection throws(PostgresError) in
             connection.limitLockWaits(to: Self.maxWait)
-            // The first two columns fail if no epoch can begin, and if the table of bookings is locked.
+            // The statement deletes nothing, but needs the same table locks as a booking's writes. The first column
+            // fails if no epoch can begin.
             return try connection.run(
                 """
-                SELECT current_epoch() AS epoch, (\(.lastBooking)) AS last_booking, \(.currency) AS currency,
+                WITH b AS (DELETE FROM bookings WHERE false), c AS (DELETE FROM customers WHERE false),
+                    a AS (DELETE FROM announcements WHERE false)
+                SELECT current_epoch() AS epoch, \(.currency) AS currency,
                     EXISTS (SELECT FROM heartbeat WHERE at > \(ago: Self.maxWait)) AS has_committed
                 """)
         }[0]

@@ -8,7 +8,7 @@ import CarameloLanguages
 /// The subcommand `bookings health`.
 struct Health: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Check the services, servers and backlogs, and suggest a fix for each problem.",
+        abstract: "Check the replicas, servers and backlogs, and suggest a fix for each problem.",
         discussion: """
             The command queries the services through the broker, and waits 5 s for their replies unless --timeout is \
             given. Log in as the broker user operator or stats. --json prints the whole report as one object.
@@ -46,7 +46,7 @@ struct Health: AsyncParsableCommand {
     private func show(_ report: HealthReport) {
         let output = Output.standard
         if report.status != .unreachable {
-            for table in [steps(report), servers(report), waiting(report)] {
+            for table in [steps(report), servers(report), replicas(report), waiting(report)] {
                 table.write(to: output)
                 output.line()
             }
@@ -81,6 +81,19 @@ struct Health: AsyncParsableCommand {
         return table
     }
 
+    private func replicas(_ report: HealthReport) -> Table {
+        var table = Table([
+            .text("REPLICA OF"), .text("HOST"), .text("ID"), .text("VERSION"), .number("UPTIME"), .text("STATE"),
+        ])
+        for replica in report.replicas {
+            table.add([
+                .init(replica.service), .init(replica.host?.printable ?? "?"), .init(replica.shortID.printable),
+                .init(replica.version.printable), .init(replica.age), cell(replica.state),
+            ])
+        }
+        return table
+    }
+
     private func waiting(_ report: HealthReport) -> Table {
         var table = Table([.text("WAITING"), .number("COUNT"), .number("OLDEST"), .text("")])
         for (name, waiting, requestID) in report.waiting {
@@ -97,9 +110,9 @@ struct Health: AsyncParsableCommand {
         let style: Style =
             switch state {
             case .ok: .green
-            case .busy, .slow, .unknown: .yellow
-            case .stopped, .failing: .red
-            case .off: .dim
+            case .busy, .slow, .unknown, .starting: .yellow
+            case .stopped, .failing, .silent: .red
+            case .off, .stopping: .dim
             }
         return Table.Cell(state.name(in: .english), style)
     }

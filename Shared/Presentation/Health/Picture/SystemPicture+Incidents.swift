@@ -38,6 +38,8 @@ extension SystemPicture {
         case (.slow, _): return Badge(tone: .degraded, text: state.name(in: formatter.language))
         case (.stopped, _), (.failing, _): return Badge(tone: .broken, text: state.name(in: formatter.language))
         case (_, .replicasLost): return Badge(tone: .degraded, text: localized("replica lost", "réplica perdida"))
+        case (_, .replicaSlow): return Badge(tone: .degraded, text: localized("slow replica", "réplica lenta"))
+        case (_, .replicaFailed): return Badge(tone: .degraded, text: localized("replica fails", "réplica con fallas"))
         default:
             let text = faults.isEmpty ? localized("ok", "bien") : localized("recovered", "recuperado")
             return Badge(tone: .working, text: text)
@@ -72,7 +74,7 @@ extension SystemPicture {
         let tone: Badge.Tone =
             switch incident.kind {
             case _ where incident.ends != nil: incident.isSuperseded ? .idle : .working
-            case .replicasLost: .degraded
+            case .replicasLost, .replicaSlow, .replicaFailed: .degraded
             default: .broken
             }
         return tag("li") {

@@ -1,9 +1,9 @@
 extension SystemPicture {
     /// The picture's CSS. The surrounding page defines the colours `--paper`, `--ink`, `--line`, `--good` and `--bad`.
     package static let style: StaticString = """
-        .picture, .incidents { --faint: color-mix(in srgb, var(--ink) 72%, var(--paper)); --warn: #855400;
+        .picture, .incidents, .replicas { --faint: color-mix(in srgb, var(--ink) 72%, var(--paper)); --warn: #855400;
           --series: #2b6cb0; }
-        @media (prefers-color-scheme: dark) { .picture, .incidents { --warn: #f2c14e; --series: #7ab3f0; } }
+        @media (prefers-color-scheme: dark) { .picture, .incidents, .replicas { --warn: #f2c14e; --series: #7ab3f0; } }
         .picture { margin: 1rem 0; font-size: .85rem; line-height: 1.3; overflow-wrap: break-word; }
         .picture small, .picture figcaption, .incidents time { color: var(--faint); font-size: .8rem; }
         .picture figcaption { margin-top: .6rem; }

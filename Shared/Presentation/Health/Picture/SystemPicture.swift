@@ -59,9 +59,8 @@ package struct SystemPicture {
         return card(step.rawValue, step.name, of: step.service, badge(state, faults)) {
             chart(.replicas(step), localized("replicas", "réplicas"), faults)
             chart(.rate(step), localized("messages/s", "mensajes/s"), faults)
-            if step == .deadLetters {
-                chart(.openLetters, localized("open letters", "abiertos"), faults)
-            }
+            if step == .confirmation { chart(.bookingTime, localized("ms per booking", "ms por reserva"), faults) }
+            if step == .deadLetters { chart(.openLetters, localized("open letters", "abiertos"), faults) }
             chart(.backlog(step), localized("backlog", "en cola"), faults)
         }
     }
@@ -75,8 +74,7 @@ package struct SystemPicture {
     }
 
     private var servers: HTML {
-        let isBrokerFailing = report.findings.contains { $0.code.hasPrefix("broker_") }
-        let broker: HealthReport.State = isBrokerFailing ? .failing : report.status == .unreachable ? .unknown : .ok
+        let broker: HealthReport.State = report.blamesBroker ? .failing : report.status == .unreachable ? .unknown : .ok
         return tag("li", ["class": "card servers"]) {
             tag("h3") { localized("Servers", "Servidores") }
             tag("ul") {
@@ -122,15 +120,17 @@ package struct SystemPicture {
         let values = history.values[measure] ?? []
         let known = values.compactMap(\.self)
         let (low, high) = (known.min(), known.max())
+        // Not every second has a booking.
+        let last = measure == .bookingTime ? values.suffix(60).compactMap(\.self).last : values.last ?? nil
         let isReplicas = if case .replicas = measure { true } else { false }
         let sparkline = Sparkline(period: period, faults: faults.map { $0.begins...($0.ends ?? now) })
         return tag("div", ["class": "measure"]) {
             tag("span") { label }
             if figure == .latest {
-                if high ?? 0 >= 1, number(high) != number(values.last ?? nil) {
+                if high ?? 0 >= 1, number(high) != number(last) {
                     tag("small") { "\(localized("max", "máx.")) \(number(high))" }
                 }
-                tag("b") { number(values.last ?? nil) }
+                tag("b") { number(last) }
             } else {
                 tag("b") { low == high ? number(low) : "\(number(low))–\(number(high))" }
             }

@@ -8,7 +8,7 @@ package struct HealthHistory: Sendable {
         case replicas(HealthStep)
         case rate(HealthStep)
         case backlog(HealthStep)
-        case retries, quarantined, openLetters
+        case retries, quarantined, openLetters, bookingTime
     }
 
     private(set) var times: [Double] = []
@@ -41,9 +41,7 @@ package struct HealthHistory: Sendable {
     }
 
     /// The number of replicas that have replied at some time, but no longer do so.
-    package var endedReplicas: Int {
-        log.trackers.flatMap(\.known.values).count { $0.time < (lastReply ?? 0) - RecentReplies.maxAge }
-    }
+    package var endedReplicas: Int { log.trackers.map(\.ended.count).reduce(0, +) }
 
     package mutating func add(_ sample: HealthSample) {
         let report = HealthReport(sample.replies, in: .english)
@@ -52,12 +50,17 @@ package struct HealthHistory: Sendable {
         latest?.replies.unconfirmedProblems = unconfirmed
         lastReply = sample.lastReply ?? lastReply
         log.add(sample, report)
+        for tracker in log.trackers {
+            latest?.replies.losses[tracker.service] = tracker.losses(since: sample.time - 60)
+        }
         times.append(sample.time)
         for step in report.steps {
-            append(step.step.reporter.flatMap(sample.replyingReplicas) ?? step.consumers, to: .replicas(step.step))
+            let replicas = step.step.reporter.flatMap { sample.replies.byService[$0] }?.count { !$0.isStarting }
+            append(replicas ?? (step.state == .failing ? 0 : step.consumers), to: .replicas(step.step))
             append(step.messages, to: .backlog(step.step))
             values[.rate(step.step), default: []].append(sample.rates[step.step])
         }
+        values[.bookingTime, default: []].append(sample.bookingTime)
         append(report.retries.count, to: .retries)
         append(report.quarantined.count, to: .quarantined)
         append(report.letters.count, to: .openLetters)

@@ -34,7 +34,8 @@ package final class HealthSampler: Sendable {
                 // If this process was suspended, its replies have expired through no fault of the services.
                 if now - sent > RecentReplies.timeout { continue }
                 if let sample = recent.withLock({ $0.sample(at: now) }), !report(sample) { return }
-            } while (try? await Task.sleep(for: .milliseconds(500))) != nil
+                // The interval varies, so that the queries of two samplers do not keep alternating.
+            } while (try? await Task.sleep(for: .milliseconds(Int.random(in: 450...550)))) != nil
         }
     }
 

@@ -9,8 +9,9 @@ extension Incident {
 
     /// Whether `new` is part of this incident, which lasts or has only just ended.
     func includes(_ new: Incident) -> Bool {
-        if service == nil { return new.service == nil || new.kind.isSymptom }
-        guard new.service == service else { return false }
+        if new.kind == kind, !isLoss, ends == nil { return true }
+        if service == nil { return new.kind.isSymptom || new.service == nil && new.kind.isOfBroker == kind.isOfBroker }
+        guard new.service == service || kind.isSymptom && new.kind == .topologyMissing else { return false }
         if case .replicasAdded = new.kind { return new.after ?? 0 <= before ?? 0 }
         guard new.isFault else { return false }
         let age = new.begins - begins
@@ -30,7 +31,7 @@ extension Incident {
         guard isReturn || new.kind.specificity >= kind.specificity else { return }
         kind = new.kind
         before = [before, new.before].compactMap(\.self).max()
-        after = new.after
+        after = new.after ?? after
     }
 }
 
@@ -38,8 +39,20 @@ extension Incident.Kind {
     /// Whether another fault can be the cause. The store of dead letters is in the broker.
     var isSymptom: Bool {
         switch self {
-        case .stalled, .serverFailed(.deadLetter): true
+        case .stalled, .replicaFailed, .serverFailed(.deadLetter): true
         default: false
+        }
+    }
+
+    var isOfBroker: Bool { self == .noReplies || self == .brokerFailed }
+
+    /// How long a finding must last to begin an incident. The handover of a queue takes less time than a stall, and so
+    /// does the spread of a server's fault to all replicas.
+    var minDuration: Double {
+        switch self {
+        case .stalled, .replicaSlow: Double(HealthReplies.maxRechecks)
+        case .replicaFailed: 2.5
+        default: 0
         }
     }
 
@@ -53,11 +66,12 @@ extension Incident.Kind {
     fileprivate var specificity: Int {
         switch self {
         case .stalled, .replicasAdded, .replicasRemoved, .replicaRolled: 0
-        case .serverFailed: 1
-        case .replicaReplaced, .noReplies: 2
-        case .silent, .brokerFailed: 3
-        case .replicasLost: 4
-        case .stopped: 5
+        case .replicaFailed: 1
+        case .serverFailed, .replicaSlow, .topologyMissing: 2
+        case .replicaReplaced, .noReplies: 3
+        case .silent, .brokerFailed: 4
+        case .replicasLost: 5
+        case .stopped: 6
         }
     }
 }

@@ -17,9 +17,13 @@ package struct Incident: Sendable, Equatable {
         case replicaRolled(HealthReporter)
         /// A replica is connected, but does not reply.
         case silent(HealthReporter)
+        /// A replica cannot start or work, unlike the other replicas of its service.
+        case replicaFailed(HealthReporter)
+        case replicaSlow(HealthReporter)
         /// A step does not work, although its service replies and its server works.
         case stalled(HealthStep)
         case serverFailed(HealthReporter)
+        case topologyMissing
         /// No service replies.
         case noReplies
         /// The broker is unreachable, blocks publishers, or has closed the connections of several services.
@@ -76,6 +80,9 @@ package struct Incident: Sendable, Equatable {
         case .replicaReplaced: "replica-replaced"
         case .replicaRolled: "replica-rolled"
         case .silent: "no-reply"
+        case .replicaFailed: "replica-failed"
+        case .replicaSlow: "replica-slow"
+        case .topologyMissing: "topology-missing"
         case .stalled: "stalled"
         case .serverFailed: "server-failed"
         case .noReplies, .brokerFailed: "nobody-replies"
@@ -87,7 +94,7 @@ package struct Incident: Sendable, Equatable {
         switch kind {
         case .stalled(let step): step.name
         case .serverFailed(let service): service.server
-        case .brokerFailed: "RabbitMQ"
+        case .brokerFailed, .topologyMissing: "RabbitMQ"
         default: service.map { LocalizedText(stringLiteral: $0.rawValue) } ?? LocalizedText("all", "todos")
         }
     }
@@ -106,6 +113,9 @@ package struct Incident: Sendable, Equatable {
             case .replicasRemoved: subject + LocalizedText(" shut down ", " retiró ") + replicas
             case .replicaRolled: subject + LocalizedText(" replaced a replica", " reemplazó una réplica")
             case .silent: subject + LocalizedText(": a replica stopped replying", ": una réplica dejó de responder")
+            case .replicaFailed: subject + LocalizedText(": a replica cannot work", ": una réplica no puede trabajar")
+            case .replicaSlow: subject + LocalizedText(": a replica is slow", ": una réplica está lenta")
+            case .topologyMissing: LocalizedText("a queue or an exchange is missing", "falta una cola o un exchange")
             case .stalled: LocalizedText("the step ", "el paso ") + subject + LocalizedText(" stalled", " se atascó")
             case .serverFailed, .brokerFailed: subject + LocalizedText(" failed", " falló")
             case .noReplies:
@@ -137,10 +147,10 @@ extension Incident.Kind {
         switch self {
         case .stopped(let service), .replicasLost(let service), .replicasAdded(let service),
             .replicasRemoved(let service), .replicaRolled(let service), .replicaReplaced(let service),
-            .silent(let service), .serverFailed(let service):
+            .silent(let service), .replicaFailed(let service), .replicaSlow(let service), .serverFailed(let service):
             service
         case .stalled(let step): step.reporter
-        case .noReplies, .brokerFailed: nil
+        case .topologyMissing, .noReplies, .brokerFailed: nil
         }
     }
 }

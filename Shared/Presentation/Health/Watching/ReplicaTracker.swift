@@ -1,85 +1,65 @@
 import CarameloContract
 
-/// Follows the replicas of one service, and distinguishes orderly stops from losses.
+/// Compares the replicas of one service in consecutive samples, and distinguishes orderly stops from losses.
 struct ReplicaTracker: Sendable {
-    /// How long a replica may take to disconnect after it has announced its shutdown.
-    private static let noticeLifetime = 15.0
-
     let service: HealthReporter
-    /// The number of connected replicas.
-    private(set) var count: Int?
-    /// Each replica as it was last listed in a sample, by id.
-    private(set) var known: [String: (replica: HealthSample.Replica, time: Double)] = [:]
+    /// The replicas of the previous sample, by id.
+    private(set) var running: [String: ReplicaRoster.Entry] = [:]
+    /// The last state of each replica that has ended, by id.
+    private(set) var ended: [String: ReplicaRoster.Entry] = [:]
     /// When a replica last reported that it had lost a connection to the broker.
     private(set) var lastReconnection = -Double.infinity
-    private var first: (time: Double, count: Int)?
-    /// The times of the announced shutdowns that the count does not show yet.
-    private var notices: [Double] = []
-    /// The times of the count's increments that no new replica explains yet.
-    private var increments: [Double] = []
 
     init(_ service: HealthReporter) { self.service = service }
 
     /// Returns the changes since the previous sample.
-    /// - Parameter ignoresLosses: whether missing replicas may just be reconnecting.
-    mutating func changes(in sample: HealthSample, ignoresLosses: Bool) -> [Incident] {
-        let time = sample.time
-        let replicas = sample.replicas.filter { $0.service == service }
-        let new = replicas.filter { known[$0.id] == nil && $0.startTime > first?.time ?? time }
-        notices.removeAll { time - $0 > Self.noticeLifetime }
-        for replica in replicas {
-            let previous = known.updateValue((replica, time), forKey: replica.id)?.replica
-            if replica.isStopping == true, previous?.isStopping != true { notices.append(time) }
-            if let previous, replica.lostConnections > previous.lostConnections { lastReconnection = time }
+    /// - Parameters:
+    ///   - start: the time of the first sample. A replica that is older is no addition, even if it replies late.
+    ///   - ignoresLosses: whether missing replicas may just be reconnecting.
+    mutating func changes(in sample: HealthSample, since start: Double, ignoresLosses: Bool) -> [Incident] {
+        let listed = sample.replicas[service] ?? [:]
+        let missing = ignoresLosses ? [:] : running.filter { listed[$0.key] == nil }
+        var added = listed.filter { running[$0.key] == nil && ($0.value.startTime > start || ended[$0.key] != nil) }
+            .map(\.value.startTime)
+        for (id, entry) in listed {
+            let previous = running.updateValue(entry, forKey: id) ?? ended.removeValue(forKey: id)
+            if let previous, entry.lostConnections > previous.lostConnections { lastReconnection = sample.time }
         }
+        for (id, entry) in missing { (running[id], ended[id]) = (nil, entry) }
+
         var changes: [Incident] = []
-        if let current = sample.replicaCounts[service], !ignoresLosses || current > count ?? 0 {
-            changes = update(to: current, at: time)
+        var (lost, stopped) = (missing.values.count(where: \.isLost), missing.values.count { !$0.isLost })
+        while lost + stopped > 0, let startTime = added.popLast() {
+            changes.append(
+                Incident(
+                    lost > 0 ? .replicaReplaced(service) : .replicaRolled(service),
+                    at: max(startTime, sample.time - RecentReplies.maxAge)))
+            if lost > 0 { lost -= 1 } else { stopped -= 1 }
         }
-        return changes + new.compactMap { replacement(by: $0) }
+        let count = running.count
+        func change(_ kind: Incident.Kind, from before: Int, to after: Int) -> [Incident] {
+            before == after ? [] : [Incident(kind, at: sample.time, before: before, after: after)]
+        }
+        if count == 0, service != .assistant { return change(.stopped(service), from: lost + stopped, to: 0) }
+        return changes + change(.replicasAdded(service), from: count - added.count, to: count)
+            + change(.replicasRemoved(service), from: count + lost + stopped, to: count + lost)
+            + change(.replicasLost(service), from: count + lost, to: count)
     }
 
-    func hasStartedReplica(since time: Double) -> Bool { known.values.contains { $0.replica.startTime > time } }
+    func hasStartedReplica(since time: Double) -> Bool { running.values.contains { $0.startTime > time } }
 
-    /// Takes back a loss that has turned out to be an outage of the broker.
-    mutating func restore(count earlier: Int) { count = max(count ?? 0, earlier) }
+    /// The number of replicas that have ended since `time` without announcing a shutdown.
+    func losses(since time: Double) -> Int { ended.values.count { $0.isLost && $0.arrival > time } }
 
-    mutating func forget(before time: Double) {
-        known = known.filter { $0.value.time >= time }
-        increments.removeAll { $0 < time }
+    /// Takes back the losses since `time`, because they have turned out to be an outage of the broker.
+    mutating func restore(since time: Double) {
+        for (id, entry) in ended where entry.isLost && entry.arrival > time { (running[id], ended[id]) = (entry, nil) }
     }
 
-    private mutating func update(to after: Int, at time: Double) -> [Incident] {
-        first = first ?? (time, after)
-        defer { count = after }
-        let isStopped = after == 0 && service != .assistant
-        guard let before = count else { return isStopped ? [Incident(.stopped(service), at: time)] : [] }
-        if after == before { return [] }
-        if after > before {
-            increments += repeatElement(time, count: after - before)
-            return [Incident(.replicasAdded(service), at: time, before: before, after: after)]
-        }
-        let announced = min(notices.count, before - after)
-        notices.removeFirst(announced)
-        if isStopped { return [Incident(.stopped(service), at: time, before: before, after: 0)] }
-        // Replicas of 1.1 announce nothing. For them, a decrease that only undoes an increase counts as orderly.
-        let hasOldReplica = known.values.contains {
-            $0.replica.isStopping == nil && time - $0.time < Self.noticeLifetime
-        }
-        let expected = hasOldReplica && after >= first?.count ?? 0 ? after : before - announced
-        return [
-            Incident(.replicasRemoved(service), at: time, before: before, after: expected),
-            Incident(.replicasLost(service), at: time, before: expected, after: after),
-        ].filter { $0.before != $0.after }
-    }
+    mutating func forget(before time: Double) { ended = ended.filter { $0.value.arrival >= time } }
+}
 
-    /// A new replica that has not raised the count has replaced another replica between two samples.
-    private mutating func replacement(by replica: HealthSample.Replica) -> Incident? {
-        if let index = increments.firstIndex(where: { $0 >= replica.startTime - 1 }) {
-            increments.remove(at: index)
-            return nil
-        }
-        let isOrderly = notices.popLast() != nil
-        return Incident(isOrderly ? .replicaRolled(service) : .replicaReplaced(service), at: replica.startTime)
-    }
+extension ReplicaRoster.Entry {
+    fileprivate var isLost: Bool { health.replica?.isStopping != true }
+    fileprivate var lostConnections: Int { health.replica?.lostConnections ?? 0 }
 }

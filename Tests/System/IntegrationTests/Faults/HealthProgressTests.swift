@@ -20,8 +20,12 @@ struct HealthProgressTests {
         Fault(
             testDescription: "a table is locked",
             begin: """
-                SET idle_in_transaction_session_timeout = 0; BEGIN; LOCK bookings IN EXCLUSIVE MODE
+                SET idle_in_transaction_session_timeout = 0; BEGIN; LOCK destinations, booking_changes
                 """, end: "COMMIT", codes: ["no_progress", "command_waits"]),
+        Fault(
+            testDescription: "an index build blocks the writes of bookings",
+            begin: "SET idle_in_transaction_session_timeout = 0; BEGIN; LOCK bookings IN SHARE MODE", end: "COMMIT",
+            codes: ["server_fails"]),
         Fault(
             testDescription: "every request fails",
             begin: "ALTER TABLE bookings ADD CONSTRAINT broken CHECK (status <> 'pending') NOT VALID",

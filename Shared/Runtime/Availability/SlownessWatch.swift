@@ -1,0 +1,71 @@
+import CarameloAMQP
+import Logging
+
+/// Measures this replica's ``Slowness``, and passes each new grade to the consumers.
+///
+/// The measured delay is the sum of three waits that every message has too: for a CPU, for the broker, and for the
+/// service's server. The duration of a handler is no measure, because it depends on the messages and on locks.
+struct SlownessWatch: Sendable {
+    let broker: BrokerAccess
+
+    /// An idle replica makes a round trip to the broker only for every tenth measurement.
+    private static let idleInterval = 10
+    private static let busyTime = Duration.milliseconds(10)
+
+    private var health: Health { broker.health }
+
+    var job: BackgroundJob {
+        BackgroundJob(unmonitored: "slowness", initialDelay: .zero) {
+            await measure()
+            return .after(.zero)
+        }
+    }
+
+    private func measure() async {
+        // The interval varies, because a CPU quota is renewed periodically, and a fixed interval could always meet the
+        // start of a period.
+        let due = ContinuousClock.now + .milliseconds(Int.random(in: 900..<1_100))
+        guard (try? await Task.sleep(until: due, clock: .continuous)) != nil else { return }
+        var delay = ContinuousClock.now - due + health.serverDelay
+        let before = health.slowness
+        let isWorking = broker.consumers.contains(where: \.workload.isActive)
+        if isWorking || before.isSuspect || before.count.isMultiple(of: Self.idleInterval) {
+            delay += await brokerRoundTrip()
+        }
+        if before.grade > 0, before.count.isMultiple(of: Slowness.window) { delay += throttling() }
+        health.recordDelay(delay)
+        let after = health.slowness
+        if after.grade != before.grade { announce(after, previously: before) }
+    }
+
+    /// Zero without a connection, because an outage is reported separately.
+    private func brokerRoundTrip() async -> Duration {
+        await broker.inspector.connection.perform { _, connection throws(AMQPError) in
+            let start = ContinuousClock.now
+            try connection.sync(channel: TopologyDeclaration.channel, while: "measuring a round trip")
+            return ContinuousClock.now - start
+        } ?? .zero
+    }
+
+    /// Uses a CPU briefly, and returns for how long the process was suspended meanwhile. A replica that has lost its
+    /// work needs almost no CPU, and would otherwise seem to have recovered.
+    private func throttling() -> Duration {
+        let end = ContinuousClock.now + Self.busyTime
+        while .now < end {}
+        return .now - end
+    }
+
+    private func announce(_ slowness: Slowness, previously: Slowness) {
+        // A change of priority can requeue messages, which must not make them suspects.
+        health.recordOutage()
+        let isReported = slowness.reportedDelay != nil || previously.reportedDelay != nil
+        broker.service.logger.log(
+            level: isReported ? .info : .debug,
+            slowness.grade > previously.grade ? "slow, so faster replicas are preferred" : "faster again",
+            metadata: ["grade": "\(slowness.grade)"])
+        for consumer in broker.consumers {
+            // A closed connection has no consumer to change. The next consumer reads the grade when it starts.
+            consumer.connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
+        }
+    }
+}
