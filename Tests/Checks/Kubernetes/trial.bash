@@ -12,6 +12,11 @@ health_page_has() {
         'http://127.0.0.1:8084/health?lang=en') == *"$2"* ]]
 }
 
+has_crashed() {
+    in_cluster get pods -l app.kubernetes.io/component=booking-intake \
+        -o 'jsonpath={.items[*].status.containerStatuses[*].lastState.terminated.exitCode}' | grep -qw 134
+}
+
 # After each command, it waits for what a reader would wait for.
 follow_walk() {
     local commands command token
@@ -28,6 +33,7 @@ follow_walk() {
                 while sleep 1; do health_page_has "$token" '' || true; done &
                 ;;
             *'create job'*) eventually has_logged ' outcomes' ;;
+            *'kill -ABRT'*) eventually has_crashed && eventually health_page_has "$token" 'booking-intake' && are_ready ;;
             *'delete pod'*) eventually health_page_has "$token" 'pricing' && are_ready ;;
             *scale*) are_ready ;;
         esac

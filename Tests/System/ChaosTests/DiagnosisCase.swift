@@ -15,7 +15,7 @@ struct DiagnosisCase: Sendable {
     let perform: @Sendable (Testbed) async throws -> Void
 
     /// The cases of the tier `ci`.
-    static let quick = ["kill", "standby-absent", "redis-killed", "rollout", "slow database"]
+    static let quick = ["kill", "standby-absent", "redis-killed", "replica-slow", "rollout", "slow database"]
 
     static let all = harmless + ofReplicas + ofNetworks + ofServers
 
@@ -32,13 +32,16 @@ struct DiagnosisCase: Sendable {
         fault(.killSeveral, .replicas([intake, pricing[0]]), "booking-intake", "pricing"),
         fault(.killAgain, .replicas([pricing[0]]), "pricing"),
         fault(.freeze, .replicas([intake]), for: 35, "booking-intake"),
+        fault(.replicaSlow, .busiest(toPostgres, .slow(500)), for: 18, "booking-intake"),
+        fault(.replicaStarved, .service("pricing"), for: 20, "pricing"),
+        fault(.replicaStuck, .service("booking-intake"), for: 15, "booking-intake"),
     ]
 
     private static let ofNetworks: [DiagnosisCase] = [
         fault(.networkCut, .network(toBroker, .cut), "pricing"),
         fault(.networkOneWay, .network(toRedis, .blocked([.toService])), "Redis"),
         fault(.networkHalfOpen, .network(toPostgres, .halfOpen), "PostgreSQL"),
-        fault(.cutOff, .busiest(toPostgres, .silent), "PostgreSQL"),
+        fault(.cutOff, .busiest(toPostgres, .silent), "booking-intake"),
     ]
 
     private static let ofServers: [DiagnosisCase] =

@@ -16,6 +16,9 @@ enum Fault: String, CaseIterable, Sendable {
     case networkHalfOpen = "network-half-open"
     case networkRefused = "network-refused"
     case cutOff = "cut-off"
+    case replicaSlow = "replica-slow"
+    case replicaStarved = "replica-starved"
+    case replicaStuck = "replica-stuck"
     case rabbitmqStopped = "rabbitmq-stopped"
     case rabbitmqKilled = "rabbitmq-killed"
     case rabbitmqMemory = "rabbitmq-memory"
@@ -55,6 +58,9 @@ enum Fault: String, CaseIterable, Sendable {
         case .networkHalfOpen: "a server closes its connections to a service, which doesn't notice"
         case .networkRefused: "new connections of a service to a server are refused or never answered"
         case .cutOff: "the busiest booking-intake or stats can't reach PostgreSQL or Redis: refused, or no answer"
+        case .replicaSlow: "the busiest replica of a service has 0.5 s of delay to one of its servers"
+        case .replicaStarved: "the busiest replica of a service runs for only 10 ms in each half second"
+        case .replicaStuck: "a further booking-intake or stats cannot start, because its server's address is wrong"
         case .rabbitmqStopped: "RabbitMQ is stopped, and started again; with --cluster each node in turn"
         case .rabbitmqKilled: "SIGKILL of RabbitMQ"
         case .rabbitmqMemory: "RabbitMQ has a memory alarm: publishers are blocked"
@@ -100,7 +106,7 @@ enum Fault: String, CaseIterable, Sendable {
     static let routine = Set(allCases.filter { $0.lane == .operations })
 
     /// Faults in the same lane are injected one after another, and faults in different lanes overlap.
-    enum Lane: UInt64, CaseIterable, Sendable { case kills, services, servers, operations }
+    enum Lane: UInt64, CaseIterable, Sendable { case kills, services, servers, operations, replicas }
 
     /// The fault's lane; nil for ``gaps``, which has its own schedule.
     var lane: Lane? {
@@ -115,13 +121,14 @@ enum Fault: String, CaseIterable, Sendable {
             .standbyAbsent, .redisKilled, .redisRestarted, .redisWiped, .powerCut:
             .servers
         case .listenerRefuses, .postgresDumped, .postgresPublished, .rowLocked, .postgresScarce: .operations
+        case .replicaSlow, .replicaStarved, .replicaStuck: .replicas
         }
     }
 
     /// The connections that must go through a proxy for this fault.
     var routes: [Route] {
         if self == .cutOff { return Route.toStores }
-        return rawValue.hasPrefix("network-") ? Route.all : []
+        return self == .replicaSlow || rawValue.hasPrefix("network-") ? Route.all : []
     }
 
     /// The range of the fault's duration in a run of the given length, in seconds.
@@ -143,7 +150,8 @@ enum Fault: String, CaseIterable, Sendable {
             0...0
         case .killAgain: 10...10
         case .freeze: 25...25
-        case .clock, .networkSlow: 6...12
+        case .clock, .networkSlow, .replicaStuck: 6...12
+        case .replicaSlow, .replicaStarved: 15...25
         case .networkCut: 2...8
         case .networkOneWay, .networkHalfOpen: 12...35
         case .networkRefused, .postgresLocked, .postgresFrozen, .rabbitmqMemory, .rabbitmqDisk: 4...12

@@ -128,7 +128,9 @@ private struct LanePlanner {
         case .killAll: .replicas(all(of: service()))
         case .killSeveral: .replicas(services(random.number(2...4)).map { replica(of: $0) })
         case .gaps: .service("all")
-        case .rollingRestart: .service(service())
+        case .rollingRestart, .replicaStarved: .service(service())
+        case .replicaSlow: .busiest(route(), .slow(500))
+        case .replicaStuck: .service(one(of: Route.toStores).service)
         case .clock: .clock(replica(of: service()), one(of: [-86_400, -3_600, -90, 90, 3_600, 86_400 * 40]))
         case .networkCut: .network(route(), .cut)
         case .networkOneWay:

@@ -31,7 +31,10 @@ extension Testbed {
             wiring.set(route, network)
             try await pause(until: faultEnd)
             wiring.set(route, .fine)
-        case (.cutOff, .busiest(let route, let network)):
+        case (.replicaStarved, .service(let service)):
+            try await starve(supervisor.busiest(of: service), until: faultEnd)
+        case (.replicaStuck, .service(let service)): try await addStuckReplica(of: service, until: faultEnd)
+        case (_, .busiest(let route, let network)):
             let replica = try await supervisor.busiest(of: route.service)
             wiring.set(route, network, onlyOf: replica)
             try await pause(until: min(end, .now + .seconds(step.length)))
@@ -50,6 +53,25 @@ extension Testbed {
 
     /// - Throws: `CancellationError` if the run is cancelled. Nothing needs to be repaired then.
     func pause(until end: ContinuousClock.Instant) async throws { try await Task.sleep(until: end, clock: .continuous) }
+
+    /// Suspends a replica for most of the time, as a tight CPU limit does.
+    private func starve(_ replica: Supervisor.Replica, until faultEnd: ContinuousClock.Instant) async throws {
+        while .now < faultEnd {
+            await supervisor.signal(SIGSTOP, to: replica)
+            try await pause(until: .now + .milliseconds(490))
+            await supervisor.signal(SIGCONT, to: replica)
+            try await pause(until: .now + .milliseconds(10))
+        }
+    }
+
+    /// Runs a further replica whose servers do not exist, as a rollout with a wrong setting does.
+    private func addStuckReplica(of service: String, until faultEnd: ContinuousClock.Instant) async throws {
+        let nowhere = "127.0.0.1:\(try FreePort.take())"
+        let settings = ["DATABASE_URL": "postgres://postgres@\(nowhere)/bookings", "REDIS_URL": "redis://\(nowhere)"]
+        let process = try system.start(service, environment: settings)
+        defer { process.signal(SIGTERM) }
+        try await pause(until: faultEnd)
+    }
 
     /// Restarts a replica under libfaketime and shifts its clock. At `faultEnd`, restarts the replica with the real
     /// clock.
