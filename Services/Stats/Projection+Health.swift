@@ -22,8 +22,11 @@ extension Projection {
     /// Adds the state of the statistics in Redis to the reply to `query.health.stats`.
     /// - Throws: if Redis is unavailable or refuses the script.
     func check(_ health: inout ServiceHealth) async throws {
-        let state = try await checkingAvailability { try await readConnection.evaluate(Scripts.state) }
-        let note = try RebuildProgress(ScriptResult(state)).isRebuilding ? "the statistics are being rebuilt" : nil
+        let state = try await ScriptResult(checkingAvailability { try await readConnection.evaluate(Scripts.state) })
+        if try !state.isNull("recent_loss") {
+            health.rewound = Timestamp(milliseconds: Int64(try state.int("recent_loss")))
+        }
+        let note = try RebuildProgress(state).isRebuilding ? "the statistics are being rebuilt" : nil
         health.dependencies.append(ServiceHealth.Dependency("Redis", problem: nil, note: note))
     }
 }

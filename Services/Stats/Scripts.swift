@@ -64,11 +64,12 @@ enum Scripts {
         return found[1] == '0' and 0 or 1
         """)
 
-    /// Reads the ``RebuildProgress``.
+    /// Reads the ``RebuildProgress``, and the time of a recent loss in PostgreSQL.
     static let state = script(
         """
         return named{
-            is_rebuilding = is_rebuilding(), missing = field('left'), total = 2 * (field('last') - field('first') + 1)}
+            is_rebuilding = is_rebuilding(), missing = field('left'), total = 2 * (field('last') - field('first') + 1),
+            recent_loss = now() - field('lost_at') < \(ServiceHealth.Loss.reportedSeconds * 1_000) and field('lost_at')}
         """)
 
     /// Reads the ``CountedChunk`` with the number `ARGV[1]`.

@@ -20,6 +20,7 @@ actor ReplicatedLog {
     /// Whether this replica has caught up: it has read all records that existed when it began to load the log.
     private let isCurrent = Atomic(false)
     private var applier = LogApplier()
+    private var losses = StoreLossDetector()
     private var connection: StoreConnection?
     private let trimming: BackgroundWork
     private var maintenanceTask: Task<Void, Never>?
@@ -144,6 +145,7 @@ actor ReplicatedLog {
     /// Reads a generation to its end, and stays subscribed. If possible, reading resumes where the previous connection
     /// stopped.
     private func follow(_ generation: LogGeneration, on connection: StoreConnection) throws {
+        losses.record(generation)
         let end = try connection.end(of: generation.stream)
         // After a power loss the stream may have other records at offsets that were already read.
         var canResume = state.withLock { $0.generation == generation } && (1...end + 1).contains(applier.next)
@@ -182,6 +184,7 @@ actor ReplicatedLog {
                 try follow(new, on: connection)
             }
         }
+        service.health.warn(ServiceHealth.Problem.brokerData, losses.warning())
         // The kernel flushes written data within a minute. Records that were journaled two minutes ago are therefore on
         // disk in the streams, provided that the broker has been running since then.
         guard connection != nil, now - marks.at > .seconds(120) else { return }

@@ -129,6 +129,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package static let loginSuffix = " login"
         /// The part of the warning about former streams of dead letters that cannot be deleted.
         package static let obsoleteStreams = "obsolete streams"
+        /// The part of the warning about a broker that has returned without its data.
+        package static let brokerData = "broker data"
 
         package init(_ part: String, error: String) {
             self.part = part
@@ -140,6 +142,9 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package struct Loss: Codable, Sendable, Equatable {
         package let from: Timestamp
         package let to: Timestamp
+
+        /// For how long a loss of any data is reported.
+        package static let reportedSeconds = 86_400
 
         package init(from: Timestamp, to: Timestamp) {
             self.from = from
@@ -237,6 +242,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var missing: [String]?
     /// The data loss that booking-intake has detected in the last day.
     package var loss: Loss?
+    /// When stats found, in the last day, that PostgreSQL lacks data that was counted.
+    package var rewound: Timestamp?
 
     package init(of service: HealthReporter, at time: Timestamp = .now) {
         self.service = service.rawValue

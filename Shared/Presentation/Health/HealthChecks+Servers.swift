@@ -16,19 +16,6 @@ extension HealthChecks {
         }
     }
 
-    /// Lost data is only a note, because the services work and cannot tell when the recovery is complete.
-    var lossFindings: [Finding] {
-        guard let loss = replies.byService[.bookingIntake]?.compactMap(\.loss).first else { return [] }
-        let text = localized(
-            "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
-            "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")
-        let fix = localized(
-            "follow the recovery steps in `docs/operating/lost-data.md`. This note remains for a day",
-            "siga los pasos de recuperación de `docs/operating/lost-data.md`. Esta nota permanece un día")
-        let service = HealthReporter.bookingIntake.rawValue
-        return [Finding(level: .note, code: "data_lost", service: service, text: text, fix: fix)]
-    }
-
     private func fix(_ reporter: HealthReporter) -> String {
         switch reporter {
         case .bookingIntake:

@@ -20,8 +20,7 @@ struct Incidents: Sendable {
         Gauge(label: "caramelo.database.replaced.seconds").record(replacement?.noticedAt.unixSeconds ?? 0)
     }
 
-    /// For how long `bookings health` mentions an incident.
-    private static let reportedSeconds = 86_400
+    private static let reportedSeconds = ServiceHealth.Loss.reportedSeconds
 
     func recentLoss(at now: Timestamp) -> ServiceHealth.Loss? {
         guard let loss, loss.noticedAt.advanced(bySeconds: Self.reportedSeconds) > now else { return nil }

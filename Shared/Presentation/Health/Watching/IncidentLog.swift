@@ -115,5 +115,5 @@ struct IncidentLog: Sendable {
 
 extension HealthReport {
     /// Whether the broker refuses connections or messages. Otherwise, stopped services can explain missing replies.
-    var blamesBroker: Bool { findings.contains { $0.code.hasPrefix("broker_") } }
+    var blamesBroker: Bool { findings.contains { $0.level == .problem && $0.code.hasPrefix("broker_") } }
 }
