@@ -145,7 +145,11 @@ final class Projection: Sendable {
                 Int(chunk.confirmedFrom?.milliseconds ?? 0),
             ]
         }
-        let texts = [gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? ""]
+        let recent = checkpoint.recent.map { [$0.first, $0.last, $0.decided] + $0.cancelled } ?? []
+        let texts = [
+            gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? "",
+            recent.map(String.init).joined(separator: " "),
+        ]
         let arguments = numbers.map { "\($0)" } + texts + chunks.map { "\($0)" }
         let result = try await CheckpointResult(evaluate(Scripts.checkpoint, arguments))
         latest.withLock { $0 = max($0, result.version) }

@@ -7,6 +7,7 @@
 --   10   when booking-intake last found a loss; 0 for never
 --   11   the gaps in the booking numbers, such as '51-40050 40100-80099'
 --   12   the database's currency; empty if the checkpoint does not name it
+--   13   the RecentOutcomes as 'FIRST LAST DECIDED CANCELLED…'; empty if there are none
 -- Then nine for each chunk: its number, three counts, two sums, its latest change, the number of passengers below the
 -- age limit, and the time of the first of their confirmations.
 --
@@ -33,29 +34,31 @@ local function ask(from, to, why)
     redis.call('HDEL', C, 'wanted')
     return reply(from, to, why)
 end
--- Whether a bit from one place to another is set. Redis 6 counts whole bytes only.
-local function has_bit(key, from, to)
-    local first_byte, last_byte = math.ceil(from / 8), math.floor((to + 1) / 8) - 1
-    if first_byte <= last_byte and redis.call('BITCOUNT', key, first_byte, last_byte) > 0 then return true end
-    for _, edge in ipairs({{from, math.min(to, from + 7)}, {math.max(from, to - 7), to}}) do
-        for place = edge[1], edge[2] do
-            if redis.call('GETBIT', key, place) == 1 then return true end
-        end
+-- The number of set bits from one place to another. Redis 6 counts whole bytes only.
+local function count_bits(key, from, to)
+    local first_byte, last_byte = math.floor(from / 8), math.floor(to / 8)
+    local count = redis.call('BITCOUNT', key, first_byte, last_byte)
+    for place = first_byte * 8, from - 1 do count = count - redis.call('GETBIT', key, place) end
+    for place = to + 1, last_byte * 8 + 7 do count = count - redis.call('GETBIT', key, place) end
+    return count
+end
+-- The number of counted events of one kind in a range of booking numbers.
+local function count_events(kind, first, last)
+    local size, count = PART_SIZE * PARTS_OF_CHUNK, 0
+    local chunks = redis.call('ZRANGEBYSCORE', prefix() .. 'chunks', math.floor(first / size), math.floor(last / size))
+    for _, chunk in ipairs(first <= last and chunks or {}) do
+        local from, to = math.max(0, first - chunk * size), math.min(size - 1, last - chunk * size)
+        count = count + count_bits(prefix() .. 'seen:' .. kind .. ':' .. chunk, from, to)
     end
-    return false
+    return count
+end
+local function count_outcomes(first, last)
+    return count_events('confirmed', first, last) + count_events('rejected', first, last)
 end
 -- Whether a booking was counted whose number PostgreSQL has skipped.
 local function has_lost_booking()
-    local size = PART_SIZE * PARTS_OF_CHUNK
     for first, last in ARGV[11]:gmatch('(%d+)%-(%d+)') do
-        local chunks = redis.call(
-            'ZRANGEBYSCORE', prefix() .. 'chunks', math.floor(first / size), math.floor(last / size))
-        for _, chunk in ipairs(chunks) do
-            local from, to = math.max(0, first - chunk * size), math.min(size - 1, last - chunk * size)
-            for _, kind in ipairs({'confirmed', 'rejected'}) do
-                if has_bit(prefix() .. 'seen:' .. kind .. ':' .. chunk, from, to) then return true end
-            end
-        end
+        if count_outcomes(tonumber(first), tonumber(last)) > 0 then return true end
     end
     return false
 end
@@ -67,6 +70,27 @@ local function has_lasting_surplus(key, changed_at)
     if tonumber(of or -1) == changed_at then return math.abs(now() - since) >= quiet end
     redis.call('HSET', key, 'surplus_of', whole(changed_at), 'surplus_at', now())
     return false
+end
+
+-- Only a restart or a failover loses Redis's latest writes. At other times, a missing event is merely late.
+local CHECKS_AFTER_RESTART = 10
+local function record_restart()
+    local info = redis.pcall('INFO', 'server')
+    local run_id = type(info) == 'string' and info:match('run_id:(%x+)')
+    if not run_id or run_id == get('run_id') then return end
+    if get('run_id') then redis.call('HSET', C, 'restarted', number) end
+    redis.call('HSET', C, 'run_id', run_id)
+end
+-- The lowest booking number whose recent outcome or cancellation may not be counted; nil if all are counted.
+local function first_missing_event()
+    local recent, missing = {}, nil
+    for value in ARGV[13]:gmatch('%d+') do recent[#recent + 1] = tonumber(value) end
+    if #recent == 0 then return nil end
+    if count_outcomes(recent[1], recent[2]) < recent[3] then missing = recent[1] end
+    for i = 4, #recent do
+        if count_events('cancelled', recent[i], recent[i]) == 0 then missing = math.min(missing or last, recent[i]) end
+    end
+    return missing
 end
 
 local is_behind = field('generation') < generation
@@ -97,6 +121,8 @@ end
 local follows_outage = get('made_at') ~= get('backlog_at') and math.abs(made_at - field('made_at')) > 2 * quiet
 if follows_outage or waiting > 1000 then redis.call('HSET', C, 'backlog_at', made_at) end
 if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at) end
+local is_settled = math.abs(made_at - field('backlog_at')) >= quiet
+record_restart()
 if knows_candies and get('candy_max_age') ~= max_age then
     redis.call('HSET', C, 'candies_since', get('candy_max_age') and made_at or 0, 'candy_max_age', max_age)
 end
@@ -123,7 +149,14 @@ if field('left') > 0 then
     if not is_stuck and not is_again then return reply() end
     return reply(field('first'), field('last'), get('why'))
 end
-for i = 13, #ARGV, 9 do
+if is_settled and get('restarted') and number < field('restarted') + CHECKS_AFTER_RESTART then
+    local missing = first_missing_event()
+    if missing then
+        begin(generation, false)
+        return ask(math.floor(missing / PART_SIZE), last_part, 'Redis has lost its latest events')
+    end
+end
+for i = 14, #ARGV, 9 do
     local chunk, changed_at, children, confirmed_from =
         tonumber(ARGV[i]), tonumber(ARGV[i + 6]), tonumber(ARGV[i + 7]), tonumber(ARGV[i + 8])
     local key = prefix() .. 'sums:' .. chunk
@@ -134,7 +167,7 @@ for i = 13, #ARGV, 9 do
     if knows_candies and confirmed_from >= field('candies_since') then
         differs = differs or with_candies(chunk) < children
     end
-    local is_quiet = changed_at + quiet <= tonumber(made_at) and math.abs(made_at - field('backlog_at')) >= quiet
+    local is_quiet = is_settled and changed_at + quiet <= tonumber(made_at)
     if differs and is_quiet and (not has_surplus or has_lasting_surplus(key, changed_at)) then
         local from = chunk * PARTS_OF_CHUNK
         local to = math.min(from + PARTS_OF_CHUNK - 1, last_part)

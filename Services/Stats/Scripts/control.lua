@@ -25,6 +25,8 @@
 --   lost_at          when a checkpoint last showed that PostgreSQL lacks something that was counted
 --   went_back_at     the latest loss that booking-intake has reported in a checkpoint
 --   backlog_at       the time of the latest checkpoint that followed an outage or showed a backlog of events
+--   run_id, restarted
+--                    the id of Redis's process at the latest checkpoint, and the first checkpoint with that id
 --   sweep            the SCAN cursor for deleting the keys of earlier generations; absent if there are none
 --
 -- All other keys have the prefix 'stats:BASE:', where BASE is the field 'base':

@@ -88,6 +88,8 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
     package var wentBackAt: Timestamp?
     /// The database's currency; nil if a release up to 0.5 has created or forwarded the checkpoint.
     package var currency: String?
+    /// The latest outcomes and cancellations; nil if there are none, and in the checkpoints of release 1.2.
+    package var recent: RecentOutcomes?
 
     /// Creates a checkpoint without an age limit for candies.
     public init(
@@ -110,6 +112,26 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
         case gaps
         case wentBackAt = "went_back_at"
         case currency
+        case recent
+    }
+}
+
+/// What was decided during the last few checkpoints, without the last seconds, whose events may be in flight. Unlike a
+/// ``SettledChunk``, it can be compared with the statistics while sales continue.
+package struct RecentOutcomes: Codable, Sendable, Equatable {
+    /// The first and the last booking number of a range.
+    package let first: Int
+    package let last: Int
+    /// The number of bookings in that range that have an outcome.
+    package let decided: Int
+    /// The numbers of the latest cancelled bookings, in or before that range.
+    package let cancelled: [Int]
+
+    package init(first: Int, last: Int, decided: Int, cancelled: [Int]) {
+        self.first = first
+        self.last = last
+        self.decided = decided
+        self.cancelled = cancelled
     }
 }
 

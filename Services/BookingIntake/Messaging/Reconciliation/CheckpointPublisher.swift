@@ -8,6 +8,7 @@ struct CheckpointPublisher: Sendable {
     /// The time between checkpoints, across all replicas.
     let interval: Duration
     private let cache: ChecksumCache
+    private let recent: RecentOutcomesReader
 
     /// The maximum number of gaps in a checkpoint. Older gaps are omitted, because the events of their bookings arrived
     /// long ago.
@@ -19,6 +20,7 @@ struct CheckpointPublisher: Sendable {
         self.store = store
         self.interval = interval
         cache = ChecksumCache(store: store)
+        recent = RecentOutcomesReader(store: store)
     }
 
     /// Publishes a checkpoint if one is due.
@@ -39,6 +41,7 @@ struct CheckpointPublisher: Sendable {
             audited.append(older)
         }
         let chunks = try await cache.checksums(ofChunks: audited)
+        let outcomes = try await recent.outcomes(upTo: last, olderThan: interval)
         let loss = try await store.incidents().loss
         // The backlog must be read after the database. An empty backlog then implies that all bookings in the checksums
         // have been counted.
@@ -49,9 +52,11 @@ struct CheckpointPublisher: Sendable {
             checkpoint: number, madeAt: madeAt, lastBooking: last, eventsWaiting: waiting, chunks: chunks)
         if !gaps.isEmpty { checkpoint.gaps = gaps.suffix(Self.maxGaps) }
         checkpoint.currency = store.sale.currency.code
+        checkpoint.recent = outcomes
         checkpoint.wentBackAt = loss?.noticedAt
         // The number is claimed last, because stats takes skipped numbers as a loss of data in Redis.
         guard try await store.claimCheckpoint(number, madeAt: madeAt) else { return }
+        await recent.record(checkpoint)
         try await broker.publish([
             .between(services: RoutingKey.figuresSettled, checkpoint, causedBy: nil)
         ])

@@ -47,6 +47,32 @@ struct RestoreTests {
         }
     }
 
+    @Test("a cancellation that Redis has lost together with stats is counted again while sales continue")
+    func lostLatestEvent() async throws {
+        try await PrivateServers.with("latest", only: "redis") { privateServers in
+            try await TestSystem.with(servers: privateServers.servers, hasBrokerUsers: false) { system in
+                let booking = try await system.book()
+                try await system.expectExactStatistics()
+                let data =
+                    try await system.redis("CONFIG", "GET", "dir").split(separator: "\n").last.map(String.init) ?? ""
+                let shop = try Shop(system)
+                try await run("/bin/cp", ["-a", data + "/appendonlydir", data + "/copy"])
+                try shop.send("booking.cancel", #"{"request_id": "\(booking.requestID)"}"#, .bare)
+                try await shop.wait("it is counted") { try await system.report().bookingsCancelled == 1 }
+                for process in system.replicas(of: "stats") { process.signal(SIGKILL) }
+                try await privateServers.act("kill", "redis")
+                try await run("/bin/rm", ["-r", data + "/appendonlydir"])
+                try await run("/bin/mv", [data + "/copy", data + "/appendonlydir"])
+                try await privateServers.act("start", "redis")
+                try system.start("stats")
+                try await shop.wait("it is counted again") {
+                    try shop.request(UUID().uuidString)
+                    return try await system.report().bookingsCancelled == 1
+                }
+            }
+        }
+    }
+
     @Test(
         "statistics match PostgreSQL after it is restored from a backup")
     func oldPostgres() async throws {

@@ -1,0 +1,48 @@
+import CarameloContract
+import CarameloPostgres
+
+/// Reads the ``RecentOutcomes`` for the checkpoints of this replica. The cost depends on the recent sales only.
+actor RecentOutcomesReader {
+    private let store: BookingStore
+    /// The highest booking number and the time of this replica's latest checkpoints, oldest first.
+    private var marks: [(booking: Int, time: Timestamp)] = []
+
+    /// stats recounts everything if more than five checkpoints are missing in Redis, so a loss that this check must
+    /// find began within fewer checkpoints than this.
+    private static let maxMarks = 10
+    private static let maxCancellations = 500
+
+    init(store: BookingStore) { self.store = store }
+
+    func record(_ checkpoint: FiguresCheckpoint) {
+        marks = marks.suffix(Self.maxMarks - 1) + [(checkpoint.lastBooking, checkpoint.madeAt)]
+    }
+
+    /// - Parameter age: younger outcomes and cancellations are omitted.
+    func outcomes(upTo last: Int, olderThan age: Duration) async throws -> RecentOutcomes? {
+        // A replica that has just started does not know how far the loss may reach back.
+        let start = marks.count == Self.maxMarks ? marks[0] : (0, Timestamp(milliseconds: 0))
+        let first = max(start.0, last - SettledChunk.size) + 1
+        let range = try await store.run(
+            """
+            SELECT count(*) AS decided, coalesce(max(number), 0) AS last FROM bookings
+            WHERE number >= \(first) AND number <= \(last) AND status <> 'pending'
+                AND greatest(accepted_at, settled_at) < \(ago: age)
+            """)[0]
+        let outcomes = try await RecentOutcomes(
+            first: first, last: range.int("last"), decided: range.int("decided"),
+            cancelled: cancellations(since: start.1, olderThan: age))
+        return outcomes.decided == 0 && outcomes.cancelled.isEmpty ? nil : outcomes
+    }
+
+    private func cancellations(since start: Timestamp, olderThan age: Duration) async throws -> [Int] {
+        guard try await store.isBuilt(.refunds) else { return [] }
+        return try await store.run(
+            """
+            SELECT number FROM bookings
+            WHERE cancelled_at >= \(time: start) AND cancelled_at < \(ago: age) AND status = 'cancelled'
+            ORDER BY cancelled_at DESC LIMIT \(constant: Self.maxCancellations)
+            """
+        ).map { try $0.int("number") }
+    }
+}
