@@ -201,12 +201,6 @@ services:
     volumes: ["prometheus:/prometheus", "./helm/caramelo/files/alerts.yaml:/etc/prometheus/alerts.yaml:ro"]
     restart: unless-stopped
     logging: *logging
-  alertmanager:
-    profiles: [observability]
-    image: ${ALERTMANAGER_IMAGE:-prom/alertmanager:v0.27.0}
-    ports: ["127.0.0.1:9093:9093"]
-    restart: unless-stopped
-    logging: *logging
   grafana:
     profiles: [observability]
     image: ${GRAFANA_IMAGE:-grafana/grafana-oss:11.4.0}
@@ -239,7 +233,6 @@ configs:
     content: |
       global: {scrape_interval: 5s, evaluation_interval: 15s}
       rule_files: [/etc/prometheus/alerts.yaml]
-      alerting: {alertmanagers: [{static_configs: [{targets: ['alertmanager:9093']}]}]}
       scrape_configs:
         - job_name: caramelo
           # Finds every replica; rules and dashboards use its service's name. ./dev generate writes the list.

@@ -42,6 +42,9 @@ package enum MetricDescriptions {
         "db.client.operation.duration": "Time of one round trip to PostgreSQL or Redis.",
         "caramelo.database.connections": "Connections in the pool, by state (used or idle).",
 
+        "caramelo.all_dead_letters": "Dead letters received, for all queues and reasons.",
+        "caramelo.all_refunds.cents": "Prices of the cancelled bookings to all destinations, in the minor unit.",
+        "caramelo.all_takings.cents": "Prices of the confirmed bookings to all destinations, in the minor unit.",
         "caramelo.booking.duration": "Time from the storing of a request to its confirmation.",
         "caramelo.cancelled.bookings": "Confirmed bookings that were cancelled.",
         "caramelo.candies": "Candies accounted.",

@@ -779,14 +779,21 @@ data:
           "gridPos": {"x": 0, "y": 0, "w": 6, "h": 5},
           "type": "stat",
           "title": "Outcomes in 24 h",
-          "description": "Bookings that were decided, from the price on.",
+          "description": "Bookings that were confirmed or rejected.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "text", "value": null}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h])) + sum(last_over_time(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -799,12 +806,19 @@ data:
           "title": "Within 5 s, in 24 h",
           "description": "The objective is 99 %.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "percentunit", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "percentunit",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "red", "value": null}, {"color": "green", "value": 0.99}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h])) / sum(increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h])) / sum(last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -817,7 +831,14 @@ data:
           "title": "Stuck",
           "description": "Bookings that stay pending although no queued message will settle them.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "green", "value": null}, {"color": "red", "value": 1}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
@@ -835,12 +856,19 @@ data:
           "title": "Dead letters in 24 h",
           "description": "Messages without effect until they are replayed.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "green", "value": null}, {"color": "orange", "value": 1}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_dead_letters_total{namespace=\"$namespace\"}[24h])) or vector(0)",
+              "expr": "sum(last_over_time(caramelo_all_dead_letters_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_all_dead_letters_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_all_dead_letters_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_all_dead_letters_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -858,7 +886,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[$__rate_interval]))",
+              "expr": "sum(rate(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[$__rate_interval])) + sum(rate(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "outcomes"
             }
           ],
@@ -912,7 +940,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=\"booking-intake.requests\",namespace=\"$namespace\"}[$__rate_interval]))",
+              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=~\"booking-intake[.](requests|groups|aftersales)\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "handled"
             },
             {
@@ -960,7 +988,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\".*queries|.*quotes\",namespace=\"$namespace\"}[$__rate_interval]))",
+              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\"assistant.questions|booking-intake.aftersales-queries|booking-intake.lists|booking-intake.queries|booking-intake.searches|dead-letter.operations|pricing.quotes|stats.forecasts|stats.queries\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -976,12 +1004,19 @@ data:
           "title": "Takings in 24 h",
           "description": "Prices of the confirmed bookings less those of the cancelled. The report is exact; this leaves out what a replica counted just before it was killed.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "text", "value": null}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "(sum(increase(caramelo_takings_cents_total{namespace=\"$namespace\"}[24h])) - (sum(increase(caramelo_refunds_cents_total{namespace=\"$namespace\"}[24h])) or vector(0))) / 100",
+              "expr": "(sum(last_over_time(caramelo_all_takings_cents_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_all_takings_cents_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_all_takings_cents_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_all_takings_cents_total{namespace=\"$namespace\"}[24h])) - sum(last_over_time(caramelo_all_refunds_cents_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_all_refunds_cents_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_all_refunds_cents_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_all_refunds_cents_total{namespace=\"$namespace\"}[24h]))) / 100",
               "legendFormat": ""
             }
           ],
@@ -994,12 +1029,19 @@ data:
           "title": "Confirmed in 24 h",
           "description": "",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "text", "value": null}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_confirmed_bookings_total{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -1012,12 +1054,19 @@ data:
           "title": "Rejected in 24 h",
           "description": "",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "text", "value": null}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -1030,12 +1079,19 @@ data:
           "title": "Candies in 24 h",
           "description": "",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
-          "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {"mode": "absolute", "steps": [{"color": "text", "value": null}]}
+            },
+            "overrides": []
+          },
           "targets": [
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_candies_total{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_candies_total{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_candies_total{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_candies_total{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_candies_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -1164,7 +1220,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_confirmed_bookings_total{namespace=\"$namespace\"}[24h]))",
+              "expr": "sum(last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) unless last_over_time(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h] offset 24h) unless resets(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]) > 0 or increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
               "legendFormat": "confirmed in 24 h"
             },
             {
@@ -1986,7 +2042,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue, reason) (increase(caramelo_dead_letters_total{namespace=\"$namespace\"}[15m]))",
+              "expr": "sum by (queue, reason) (caramelo_dead_letters_total{namespace=\"$namespace\"} unless caramelo_dead_letters_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_dead_letters_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{queue}}: {{reason}}"
             }
           ],
@@ -2031,7 +2087,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue) (increase(caramelo_quarantined_messages_total{namespace=\"$namespace\"}[15m]))",
+              "expr": "sum by (queue) (caramelo_quarantined_messages_total{namespace=\"$namespace\"} unless caramelo_quarantined_messages_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_quarantined_messages_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -2055,7 +2111,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service) (increase(caramelo_quarantine_ended_processes_total{namespace=\"$namespace\"}[15m]))",
+              "expr": "sum by (service) (caramelo_quarantine_ended_processes_total{namespace=\"$namespace\"} unless caramelo_quarantine_ended_processes_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_quarantine_ended_processes_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{service}}"
             }
           ],
@@ -2079,7 +2135,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service, connection) (increase(caramelo_reconnects_total{namespace=\"$namespace\"}[15m]))",
+              "expr": "sum by (service, connection) (caramelo_reconnects_total{namespace=\"$namespace\"} unless caramelo_reconnects_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_reconnects_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{service}} {{connection}}"
             }
           ],
@@ -2193,7 +2249,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (exchange, routing_key) (increase(caramelo_publishes_refused_total{namespace=\"$namespace\"}[15m]))",
+              "expr": "sum by (exchange, routing_key) (caramelo_publishes_refused_total{namespace=\"$namespace\"} unless caramelo_publishes_refused_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_publishes_refused_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{exchange}}: {{routing_key}}"
             }
           ],

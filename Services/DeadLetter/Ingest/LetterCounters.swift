@@ -9,6 +9,8 @@ final class LetterCounters: Sendable {
     /// Caps the metric's cardinality, because any sender can write any queue and reason into a letter.
     private static let maxPairs = 200
     private let pairs = Locked<Set<[String]>>([])
+    /// This total exists from the start, so that Prometheus sees the first letter as an increase.
+    private let all = Counter(label: "caramelo.all_dead_letters")
 
     func count(queue: String, reason: String) {
         let isCounted = pairs.withLock { pairs in
@@ -19,5 +21,6 @@ final class LetterCounters: Sendable {
             (name, isCounted ? value.printable.cut(to: 100) : "other")
         }
         Counter(label: "caramelo.dead_letters", dimensions: labels).increment()
+        all.increment()
     }
 }

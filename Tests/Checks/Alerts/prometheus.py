@@ -14,8 +14,8 @@ MILLISECONDS = {"m": 60_000, "h": 3_600_000, "d": 86_400_000}
 
 
 class Prometheus:
-    def __init__(self, deployment: Deployment, name: str, scrapes_broker: bool, speed: int = 1) -> None:
-        """`speed` divides the ranges, offsets and waiting times of the rules."""
+    def __init__(self, deployment: Deployment, name: str, scrapes_broker: bool, speed: int = 1, configuration: str = "") -> None:
+        """`speed` divides the ranges, offsets and waiting times of the rules. `configuration` replaces the generated file."""
         folder = deployment.folder / name
         folder.mkdir()
         rules = (ROOT / "helm/caramelo/files/alerts.yaml").read_text()
@@ -28,7 +28,7 @@ class Prometheus:
             jobs += [{"job_name": "rabbitmq", **broker},
                      {"job_name": "rabbitmq-queues", "metrics_path": "/metrics/detailed", **broker,
                       "params": {"family": ["queue_coarse_metrics", "queue_metrics"]}}]
-        (folder / "prometheus.yaml").write_text(json.dumps({
+        (folder / "prometheus.yaml").write_text(configuration or json.dumps({
             "global": {"scrape_interval": "1s", "evaluation_interval": "1s"}, "rule_files": ["alerts.yaml"], "scrape_configs": jobs}))
         self.address = f"127.0.0.1:{unused_port()}"
         self.process = deployment.launch(folder / "prometheus.log", "prometheus", f"--config.file={folder}/prometheus.yaml",
@@ -47,6 +47,10 @@ class Prometheus:
     def query(self, expression: str) -> list[dict[str, str]]:
         """The labels of each resulting series."""
         return [series["metric"] for series in self.get(f"query?query={urllib.parse.quote(expression)}")["result"]]
+
+    def total(self, expression: str) -> float:
+        """The sum of the resulting series."""
+        return sum(float(series["value"][1]) for series in self.get(f"query?query={urllib.parse.quote(expression)}")["result"])
 
     def wait_for(self, expression: str) -> None:
         eventually(lambda: self.query(expression), f"Prometheus has {expression}")

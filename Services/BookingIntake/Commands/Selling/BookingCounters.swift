@@ -23,6 +23,10 @@ final class BookingCounters: Sendable {
 
     private let destinations = Locked<[String: Destination]>([:])
     private let rejections: [String: Counter]
+    /// These totals exist from the start. A destination's series begins with its first sale, which Prometheus does not
+    /// see as an increase.
+    private let allSales = Counter(label: "caramelo.all_takings.cents")
+    private let allRefunds = Counter(label: "caramelo.all_refunds.cents")
     private let duration = Timer(label: "caramelo.booking.duration")
 
     /// The maximum number of destinations with their own counters. Further destinations are counted as `other`.
@@ -47,6 +51,7 @@ final class BookingCounters: Sendable {
             let counters = counters(of: destination)
             counters.confirmed.increment(by: sum.count)
             counters.sales.increment(by: sum.cents)
+            allSales.increment(by: sum.cents)
         }
         cancelled(bookings.filter { $0.status == .cancelled })
     }
@@ -57,6 +62,7 @@ final class BookingCounters: Sendable {
             let counters = counters(of: destination)
             counters.cancelled.increment(by: sum.count)
             counters.refunds.increment(by: sum.cents)
+            allRefunds.increment(by: sum.cents)
         }
     }
 
