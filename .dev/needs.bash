@@ -7,6 +7,7 @@ declare -rA PACKAGES_OF=(
     [libraries]=${LIBRARIES[*]}
     [mail]=$MAIL
     [relays]=mmdebstrap
+    [systemd]=systemd-container
     [power]=$POWER_CUTS
     [chaos]="faketime iproute2 iptables $POWER_CUTS"
     [integration]="$MAIL faketime pgbouncer prometheus python3-venv"

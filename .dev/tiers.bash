@@ -78,7 +78,7 @@ declare_release_tier() {
     part release faults release - "Too few database connections" \
         chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
     part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
-    part release faults release alerts "The alerts with Prometheus" python_tests Alerts
+    part release faults release alerts "The alerts and the dashboards with Prometheus" python_tests Alerts
     part release updates release root,previous "A rolling upgrade from the previous release, and a rollback" test_upgrade
     part release updates release root,previous,pika "Mails beside replicas of the previous release" \
         with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
@@ -128,6 +128,9 @@ declare_long_tests() {
         part long package release root,artifacts "The Debian package and the commands in an empty $debian" \
             test_package "$debian" check
     done
+    part long systemd release root,artifacts,previous,systemd "The Debian package under a running systemd" \
+        test_package trixie systemd "$(previous_files)"
+    part long workflows none contract "The GitHub workflows" python_tests Workflows
     part long shipped release root,artifacts,tests "The packaged programs with the C libraries of forky" \
         test_shipped forky
     part long kubernetes-long none chart "The chart's security policies" long_python_tests Chart

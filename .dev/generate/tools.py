@@ -45,12 +45,16 @@ def from_pypi(name: str, version: str, *hashes: str) -> pathlib.Path:
 
 
 def kubectl() -> str:
-    """The kubectl in PATH, or else one from conda-forge."""
-    if found := shutil.which("kubectl"):
+    return from_conda_forge("kubectl", "kubernetes-client=1.34")
+
+
+def from_conda_forge(program: str, package: str) -> str:
+    """The program in PATH, or else the one from a package of conda-forge."""
+    if found := shutil.which(program):
         return found
-    folder, package = FOLDER / "kubectl", "kubernetes-client=1.34"
+    folder = FOLDER / program
     _install(folder, package, ["micromamba", "create", "--yes", "--quiet", "--prefix", str(folder), "--channel", "conda-forge", package])
-    return str(folder / "bin" / "kubectl")
+    return str(folder / "bin" / program)
 
 
 def _install(folder: pathlib.Path, package: str, *commands: list[str]) -> None:

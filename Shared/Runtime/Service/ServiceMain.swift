@@ -155,7 +155,7 @@ package func runService(
             let isPort = [EADDRINUSE, EACCES].contains((error as? IOError)?.errnoCode)
             throw ConfigurationError(isPort ? "HTTP_PORT" : "HTTP_HOST", "can't listen on this address: \(error)")
         }
-        context.logger.info("stopped")
+        context.logger.info(context.isChild ? "the quarantine's process has ended" : "stopped")
         // Use `_exit`, here and elsewhere: `exit` runs the libraries' clean-up while other threads still use them.
         _exit(0)
     } catch let problem as ConfigurationError {

@@ -33,6 +33,14 @@ expect() {
     fi
 }
 
+eventually() {
+    local end=$((SECONDS + 300))
+    until "$@"; do
+        ((SECONDS < end)) || return 1
+        sleep 0.5
+    done
+}
+
 # Sets a variable in a file of settings: set_variable FILE NAME VALUE
 set_variable() {
     sed -i "s|^#\?$2=.*|$2=$3|" "$root/etc/caramelo/$1.env"

@@ -44,12 +44,16 @@ struct OperatorShell {
     /// - Returns: their standard output.
     @discardableResult
     func type(_ commands: String, sourceLocation: SourceLocation = #_sourceLocation) async throws -> String {
-        // PostgreSQL's tools must have the server's version.
+        // PostgreSQL's tools must have the server's version. `pg` replaces the database's name, and the test itself
+        // stops and starts booking-intake.
         let preamble = """
             set -euo pipefail; cd "$HERE"
             rabbitmqctl() { "$SERVERS" rabbitmqctl "$BROKER" "$@"; }
             pg_dump() { "$SERVERS" postgres "$SHARED" pg_dump "$@"; }
             pg_restore() { "$SERVERS" postgres "$SHARED" pg_restore "$@"; }
+            pg() { "${@:1:$#-1}" -d "$DATABASE_URL"; }
+            stop_intake() { :; }
+            start_intake() { :; }
 
             """
         let done = try await run("/bin/bash", ["-c", preamble + commands], environment: variables)

@@ -66,8 +66,9 @@ struct RecoveryManualTests {
 
             try await shell.type(steps[steps.headings[0]])
             #expect(throws: (any Error).self) { _ = try RawChannel(shop.url) }
-            try await system.withoutIntake { try await shell.type(backups["Restore"]) }
+            try await system.withoutIntake { try await shell.type(backups["Restore", 1]) }
             try await eventually("the loss is noticed") { try await system.reports("went_back", in: "stats") }
+            try await eventually("health names the loss") { try await system.health().text.contains("lost-data.md") }
             // A clerk who is unaware of the loss sells the only seat of F3 again.
             try await send([request("early", on: "F3")], to: system)
             let found = try await shell.type(steps[steps.headings[1]] + #"echo "$SINCE""#)
@@ -119,7 +120,7 @@ struct RecoveryManualTests {
             try await send(atHeldFare, to: system)
             try await eventually("the passengers are confirmed") { try await system.bookings(paid) == 3 }
 
-            try await system.withoutIntake { try await shell.type(backups["Restore"]) }
+            try await system.withoutIntake { try await shell.type(backups["Restore", 1]) }
             #expect(try await system.bookings(paid) == 0)
             let resent = [release("dumped")] + partlyUsed + [release("first")] + atHeldFare + [release("second")]
             try await send(resent, to: system)
@@ -145,7 +146,8 @@ struct RecoveryManualTests {
                 ]
                 try await send(commands, to: system)
                 try await log.expect(5)
-                try await shell.type(page["Keep"])
+                let exported = try await shell.type(page["Keep"] + #"echo "$exported""#)
+                shell.variables["exported"] = exported.split(separator: "\n").last.map(String.init)
 
                 await system.endServices()
                 try await system.broker("DELETE", "vhosts/\(system.name)")
