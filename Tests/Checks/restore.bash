@@ -21,7 +21,8 @@ restores_by_manual() {
     eval "$1"
     "$2" && eval "$(block_of "$backups_page" Dump 1)" && dumped=$(bookings_in bookings) && mv bookings.dump good.dump || return
     if restore_dump; then echo "a missing dump was restored" && return 1; fi
-    head -c -100 good.dump >bookings.dump
+    # The cut is at the zlib header of the last table, because a dump can end with a needless copy of its contents list.
+    head -c "$(LC_ALL=C grep -abo $'x\x9c' good.dump | tail -n 1 | cut -d : -f 1)" good.dump >bookings.dump
     if restore_dump; then echo "a truncated dump was restored" && return 1; fi
     "$2" && (($(bookings_in bookings) == dumped + 1)) || return
     mv good.dump bookings.dump
