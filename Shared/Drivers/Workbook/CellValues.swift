@@ -16,8 +16,11 @@ struct CellValues {
         case nil, "n":
             guard let number = Double(text) else { return text }
             let format = format(text, type: type, style: style)
-            // A time is a fraction of a day. A sum of times exceeds 1 if it passes midnight.
-            if format.showsTime, (0..<2).contains(number) { return timeOfDay(number) }
+            // A time is a fraction of a day. A sum of times exceeds 1 if it passes midnight, and only a plain time of
+            // day hides that.
+            if format.showsTime, (0..<(format.showsElapsedHours ? 366 : 2)).contains(number) {
+                return time(number, keepsDays: format.showsElapsedHours || format.isDate)
+            }
             if format.isDate || format.showsTime, let date = date(number) { return date }
             // Calculated numbers may be stored as 34.000000000000004, large ones as 1.0E10.
             let whole = number.rounded()
@@ -43,9 +46,11 @@ struct CellValues {
         return format
     }
 
-    /// Formats a fraction of a day as a time, such as `16:35:00`.
-    private func timeOfDay(_ serial: Double) -> String {
-        String(Timestamp(milliseconds: Int64((serial * 86_400).rounded()) * 1000).description.dropFirst(11).prefix(8))
+    /// Formats a number of days as a time, such as `16:35:00`, or `24:30:00` if it keeps the whole days.
+    private func time(_ serial: Double, keepsDays: Bool) -> String {
+        let seconds = Int((serial * 86_400).rounded())
+        let hours = keepsDays ? seconds / 3_600 : seconds / 3_600 % 24
+        return [hours, seconds / 60 % 60, seconds % 60].map { $0 < 10 ? "0\($0)" : "\($0)" }.joined(separator: ":")
     }
 
     /// Formats a serial date, which counts days since the workbook's epoch. The time is omitted at midnight.

@@ -6,6 +6,10 @@ extension Workbook {
         /// Whether the format shows a time of day. The cell's text does not always reveal this, because it omits
         /// midnight.
         package var showsTime = false
+        /// Whether the hours do not start again at midnight, as in `[h]:mm`.
+        package var showsElapsedHours = false
+        /// The text that the format adds after a time, such as `UTC` or `+1`.
+        package var timeSuffix = ""
         /// The unit that is shown beside a number, such as `%`, `€` or `USD`.
         package var unit = ""
         /// Whether the text, or a part of it, is struck through.
@@ -23,6 +27,7 @@ extension Workbook.Format {
         self.init()
         isDate = [14...17, 22...22, 27...36, 50...58].contains { $0.contains(id) }
         showsTime = (18...22).contains(id) || id == 46
+        showsElapsedHours = id == 46
         if id == 9 || id == 10 { unit = "%" }
     }
 
@@ -36,6 +41,8 @@ extension Workbook.Format {
         // In a format with digit placeholders, a letter is literal text even without quotes, as in `0.00 zł`.
         let bare = code.replacing(/"[^"]*"|\[[^\]]*\]|[\\*_]./, with: "").prefix { $0 != ";" }
         let isNumber = bare.contains { "0#?".contains($0) } && !bare.contains(":")
+        // The length of `unit` at the last placeholder of a time.
+        var unitAtTime = 0
         // Read only the first section. The other sections format negative numbers, zero and text.
         while let character = rest.popFirst(), character != ";" {
             switch character {
@@ -56,10 +63,14 @@ extension Workbook.Format {
             case _ where isNumber && character.isLetter: unit.append(character)
             case "d", "D", "y", "Y": isDate = true
             case "h", "H": showsTime = true
+            case "m", "M", "s", "S": unitAtTime = unit.count
             default: if character == "%" || character.isCurrencySymbol { unit.append(character) }
             }
         }
         showsTime = showsTime && (isDate || code.contains(":"))
+        // Any section may apply, because a section can have a condition.
+        showsElapsedHours = showsTime && code.lowercased().contains("[h")
+        if showsTime { timeSuffix = unit.dropFirst(unitAtTime).split(separator: " ").joined(separator: " ") }
         unit = isDate ? "" : unit.split(separator: " ").joined(separator: " ")
     }
 }

@@ -52,7 +52,7 @@ extension TimetableSuite {
             if parts.count == 2 { return #"<c s="\#(parts[0])"><v>\#(parts[1])</v></c>"# }
             return #"<c t="inlineStr"><is><t>\#(text)</t></is></c>"#
         }
-        var sample = SampleWorkbook(sheets: [], styles: Array(0...22))
+        var sample = SampleWorkbook(sheets: [], styles: Array(0...46))
         for rows in sheets {
             sample.sheets.append(
                 ("S\(sample.sheets.count)", rows.map { "<row>\($0.map(cell).joined())</row>" }.joined()))

@@ -18,9 +18,7 @@ struct TimetableTimeReader {
 
     /// - Parameter departure: nil while the departure itself is read.
     mutating func time(_ column: TimetableColumn, departure: Timestamp?) throws(TimetableRemark) -> Timestamp {
-        var text = row[column] ?? ""
-        // The workbook reader omits the time at midnight.
-        if row.formats[column]?.showsTime == true, Day(text) != nil { text += " 00:00" }
+        var text = shownText(column)
         let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
         let statedDay = try day(in: dateColumn)
         let departureDay = departure.map { (row.units.zones[column] ?? airports.origin.shownClock).day(of: $0) }
@@ -61,6 +59,20 @@ struct TimetableTimeReader {
             time = try read("\(day) \(clock)", column)
         }
         return time
+    }
+
+    /// A cell's text, with the parts that only its number format shows.
+    private func shownText(_ column: TimetableColumn) -> String {
+        let text = row[column] ?? ""
+        guard let format = row.formats[column], format.showsTime, !text.isEmpty else { return text }
+        let changesMeaning = format.timeSuffix.wholeMatch(of: /\(?(Z|UTC|GMT)? ?([+-]\d[\d:]*)?\)?/) != nil
+        let suffix = changesMeaning && !format.timeSuffix.isEmpty ? " " + format.timeSuffix : ""
+        // The workbook reader omits the time at midnight.
+        if Day(text) != nil { return text + " 00:00" + suffix }
+        // An arrival at 26:45 is at 2:45 on the day after the departure.
+        let digits = text.prefix { $0 != ":" }
+        guard column == .arrivesAt, suffix.isEmpty, let hours = Int(digits), hours >= 24 else { return text + suffix }
+        return "\(hours % 24)\(text[digits.endIndex...]) +\(hours / 24)"
     }
 
     /// Whether a local time is on the wrong side of the departure: an arrival before it, or an end of sale after it.
