@@ -48,7 +48,12 @@ struct ImportValidator: Sendable {
         var rows = ImportRows(list, batch: command.batch)
         rows.lookup = lookup
         let reader = try await ListReader(file, list, isLastPass: isLastPass)
-        return CheckedRows(reader, rows, hasGroups: command.groups, client, timeout: timeout)
+        var checked = CheckedRows(reader, rows, hasGroups: command.groups, client, timeout: timeout)
+        if isLastPass, let client {
+            checked.earlierImports = EarlierImports(
+                client: client, timeout: command.broker.timeout, retriesRejected: command.rejected)
+        }
+        return checked
     }
 
     /// Removes possible duplicates of earlier bookings from `rows`, and reports them. The check is skipped if the user

@@ -5,6 +5,8 @@ import CarameloClient
 struct CheckedRows {
     private var reader: ListReader
     var rows: ImportRows
+    /// Nil unless the rows will be sent.
+    var earlierImports: EarlierImports?
     /// Nil without `--groups`, and after the groups have been returned.
     private var groups: RowGroups?
     /// For looking up destinations and flights; nil in a dry run.
@@ -35,9 +37,10 @@ struct CheckedRows {
             await rows.lookup.fetchDepartures(
                 Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
         }
+        var checked = records.map { rows.take($0) }
+        try await earlierImports?.match(&checked)
         var items: [ImportItem] = []
-        for record in records {
-            let item = rows.take(record)
+        for (record, item) in zip(records, checked) {
             if groups == nil {
                 items.append(item)
             } else if let single = groups?.add(record, item) {

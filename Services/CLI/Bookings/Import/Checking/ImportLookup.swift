@@ -79,10 +79,12 @@ struct ImportLookup: Sendable {
     /// The registered name of a destination: `san andres` is San Andrés.
     func destination(_ name: String) -> String {
         guard !names.contains(name), var found = destinations[name.folded] else { return name }
-        // The destination is a part of the generated id, so the choice among similar names must never change.
         if found.count > 1 { found.removeAll { $0.foldedForIDs != name.foldedForIDs } }
         return found.count == 1 ? found[0] : name
     }
+
+    /// The registered names that differ from a name only in case, accents or punctuation.
+    func otherSpellings(of name: String) -> [String] { destinations[name.folded]?.filter { $0 != name } ?? [] }
 
     /// The day on which a flight departs; nil if the flight has not been fetched or was not found.
     func departure(_ flight: String) -> Day? { departures[flight] ?? nil }

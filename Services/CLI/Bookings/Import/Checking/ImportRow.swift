@@ -15,6 +15,10 @@ struct ImportRow: Sendable {
     /// The invalid contact values that were dropped from the request, for the report.
     var ignored: [String] = []
 
+    /// The ids under which an earlier import may have stored the row with another spelling of its destination, in order
+    /// of preference. Empty if no other spelling is registered.
+    var possibleIDs: [String] = []
+
     /// The same row with a generated id.
     func renamed(_ requestID: String) -> ImportRow {
         var row = self

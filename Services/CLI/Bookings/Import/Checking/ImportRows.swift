@@ -3,8 +3,10 @@ import CarameloContract
 /// Validates and deduplicates rows before anything is sent, and generates missing ids.
 ///
 /// A generated id is `import-` (or `history-` with `--history`) plus an ``ImportHash`` of the row's contents and of the
-/// number of equal rows before it. So a file always gets the same ids, and importing it again resumes the import
-/// without booking anything twice. Finding duplicates and reused ids takes about 45 bytes per row.
+/// number of equal rows before it. The destination counts as it is typed. So a file always gets the same ids, and
+/// importing it again resumes the import without booking anything twice.
+///
+/// Finding duplicates and reused ids takes about 45 bytes per row.
 struct ImportRows {
     private struct FirstUse {
         /// The content hash, truncated to save memory. That is enough, because only rows with the same id are compared.
@@ -32,6 +34,8 @@ struct ImportRows {
     /// dictionary is sharded by ``ImportHash/shard``, because a dictionary is copied whenever it grows.
     private var equalRows = [[ImportHash: EqualRows]](repeating: [:], count: ImportHash.shardCount)
 
+    /// The hashes in all ``ImportRow/possibleIDs``.
+    private var respelled: Set<ImportHash> = []
     /// The first use of each id that the file supplies.
     private var firstUses = [[ImportHash: FirstUse]](repeating: [:], count: ImportHash.shardCount)
 
@@ -63,30 +67,49 @@ struct ImportRows {
                 location: record.location, request: request, hasOwnID: hasOwnID, hasBirthDate: birthDate != nil)
             row.pastSale = sale?.sale
             row.addContact(from: values)
-            return hasOwnID ? checkID(row, record) : assignID(to: row, birthDate: birthDate)
+            let typed = values.text(.destination).cleaned
+            guard hasOwnID else { return assignID(to: row, typedDestination: typed, birthDate: birthDate) }
+            let item = checkID(row, record)
+            guard case .row(var checked) = item, !lookup.otherSpellings(of: typed).isEmpty else { return item }
+            checked.possibleIDs = [checked.request.requestID]
+            return .row(checked)
         } catch {
             return .problem(record, "\(error.detail), not \(id.shown)")
         }
     }
 
     /// Generates the id of a row that has none, and detects duplicates of earlier rows.
-    private mutating func assignID(to row: ImportRow, birthDate: Day?) -> ImportItem {
-        var hash = row.request.importHash(batch: batch, birthDate: birthDate)
-        row.pastSale?.add(to: &hash)
-        var first = hash
-        first.add(0)
+    private mutating func assignID(to row: ImportRow, typedDestination: String, birthDate: Day?) -> ImportItem {
+        func hash(_ destination: String, equalRows count: UInt32) -> ImportHash {
+            var request = row.request
+            request.destination = destination
+            var hash = request.importHash(batch: batch, birthDate: birthDate)
+            row.pastSale?.add(to: &hash)
+            hash.add(Int(count))
+            return hash
+        }
+        let first = hash(row.request.destination, equalRows: 0)
         let earlier = equalRows[first.shard][first]
+        let count = earlier?.count ?? 0
         equalRows[first.shard][first] = EqualRows(
-            line: earlier?.line ?? UInt32(clamping: row.location.line), count: (earlier?.count ?? 0) + 1)
-        hash.add(Int(earlier?.count ?? 0))
-        let identified = row.renamed((isHistory ? "history-" : "import-") + hash.digits)
+            line: earlier?.line ?? UInt32(clamping: row.location.line), count: count + 1)
+        // Releases up to 1.2 hashed the registered spelling, if they found one.
+        let hashes = (lookup.otherSpellings(of: typedDestination) + [typedDestination]).map {
+            hash($0, equalRows: count)
+        }
+        let ids = hashes.map { (isHistory ? "history-" : "import-") + $0.digits }
+        var identified = row.renamed(ids[ids.count - 1])
+        if ids.count > 1 {
+            identified.possibleIDs = ids
+            respelled.formUnion(hashes)
+        }
         guard let earlier, !allowsDuplicates else { return .row(identified) }
         return .duplicate(identified, firstLine: Int(earlier.line))
     }
 
     /// Whether this import has generated the id for an earlier row. Of several equal rows, only the first counts.
     func hasGenerated(id requestID: String) -> Bool {
-        ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil } ?? false
+        ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil || respelled.contains($0) } ?? false
     }
 
     /// Compares a row with the first row that has the same id.

@@ -23,16 +23,14 @@ struct RequestChain: Sendable {
     init(from requestID: String, _ client: BookingClient, timeout: Duration) async throws(ClientError) {
         nextID = requestID
         repeat {
-            switch try await client.ask(BookingQuery(requestID: nextID), timeout: timeout) {
-            case .answered(.decided(let decided)):
+            switch try await client.storedRequest(nextID, timeout: timeout) {
+            case .decided(let decided):
                 outcome = decided
                 nextID = ImportHash.retryID(after: nextID)
-            case .answered(.pending):
+            case .pending:
                 isPending = true
                 return
-            case .failed(let reply):
-                if reply.code == .notFound { return }
-                throw .unreadable("query.booking was refused: \(reply.detail ?? "")")
+            case nil: return
             }
         } while outcome?.status == .rejected
     }
@@ -90,6 +88,17 @@ extension RequestChain {
             return found.sorted { $0.0 < $1.0 }.map(\.1)
         } catch {
             throw ImportFailure(error as? ClientError ?? .closed)
+        }
+    }
+}
+
+extension BookingClient {
+    /// The state of a request; nil if it is not stored.
+    func storedRequest(_ id: String, timeout: Duration) async throws(ClientError) -> BookingStatus? {
+        switch try await ask(BookingQuery(requestID: id), timeout: timeout) {
+        case .answered(let status): return status
+        case .failed(let reply) where reply.code == .notFound: return nil
+        case .failed(let reply): throw .unreadable("query.booking was refused: \(reply.detail ?? "")")
         }
     }
 }
