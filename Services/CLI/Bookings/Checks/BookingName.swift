@@ -23,18 +23,19 @@ struct BookingName: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "What <booking> is. By default, digits are a number on a terminal if no booking has that id, "
-                + "in a script if no request or group id consists of digits, and never with --json.",
+                + "but in a script or without a question only if no request or group id consists of digits, "
+                + "and never with --json.",
             valueName: "kind"))
     var by: Kind?
 
-    func resolve(_ text: String, _ broker: Broker) async throws -> Target {
+    func resolve(_ text: String, actsUnasked: Bool, _ broker: Broker) async throws -> Target {
         if by == .number { return try await require(number: text, broker) }
         guard by == nil, !broker.json, let number = BookingNumber.read(text) else { return Target(id: text) }
         return try await broker.withClient { client throws(ClientError) in
             guard let found = try? await Self.find(number: number, client, broker) else { return Target(id: text) }
             if found.trip.hasNumericIDs == false { return found.target }
             guard await Self.isUnknown(BookingQuery(requestID: text), client, broker) else { return Target(id: text) }
-            if BookingNumber.isMeant(in: found.trip, broker),
+            if BookingNumber.isMeant(in: found.trip, actsUnasked: actsUnasked, broker),
                 await Self.isUnknown(TripQuery(groupID: text), client, broker)
             {
                 return found.target
@@ -45,11 +46,12 @@ struct BookingName: ParsableArguments {
     }
 
     /// Resolves the argument of a command that acts on the booking, and warns if it could also mean another booking.
-    func resolve(_ text: String, before action: String, _ confirmation: ConfirmationPrompt, _ broker: Broker)
-        async throws
-        -> Target
-    {
-        let target = try await resolve(text, broker)
+    /// - Parameter confirmsNumber: whether the command asks before it acts on a booking that was named by its number.
+    func resolve(
+        _ text: String, before action: String, confirmsNumber: Bool = true, _ confirmation: ConfirmationPrompt,
+        _ broker: Broker
+    ) async throws -> Target {
+        let target = try await resolve(text, actsUnasked: confirmation.yes || !confirmsNumber, broker)
         if by == nil, target.byNumber == nil { try await confirmation.check(id: text, before: action, broker) }
         return target
     }

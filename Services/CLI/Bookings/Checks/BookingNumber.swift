@@ -22,10 +22,12 @@ enum BookingNumber {
     }
 
     /// Whether digits that match no id mean the booking with that number. They do if a user sees the booking on a
-    /// terminal, or if no id in the installation consists of digits.
-    /// - Parameter trip: the reply to ``query(_:)``.
-    static func isMeant(in trip: TripBookings, _ broker: Broker) -> Bool {
-        broker.isInteractive || trip.hasNumericIDs == false
+    /// terminal before anything is sent, or if no id in the installation consists of digits.
+    /// - Parameters:
+    ///   - trip: the reply to ``query(_:)``.
+    ///   - actsUnasked: whether the command takes effect without a question.
+    static func isMeant(in trip: TripBookings, actsUnasked: Bool, _ broker: Broker) -> Bool {
+        broker.isInteractive && !actsUnasked || trip.hasNumericIDs == false
     }
 
     static func advice(on text: String) -> String {

@@ -50,7 +50,7 @@ struct Comment: AsyncParsableCommand {
     func run() async throws {
         if let file { return try await CommentFile(path: file, rules: rules(), broker: broker).run() }
         guard let booking, let text else { return }
-        let target = try await naming.resolve(booking, broker)
+        let target = try await naming.resolve(booking, actsUnasked: true, broker)
         let comment = Unvalidated<BookingComment>([
             "request_id": .text(target.id), "text": .text(text), "rating": rating.map(FieldValue.number),
         ])

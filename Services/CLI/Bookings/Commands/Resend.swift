@@ -17,7 +17,7 @@ struct Resend: AsyncParsableCommand {
 
     func run() async throws {
         try broker.checkScope(of: BookingResend.routingKey)
-        let id = try await naming.resolve(booking, before: "Resend", confirmation, broker).id
+        let id = try await naming.resolve(booking, before: "Resend", confirmsNumber: false, confirmation, broker).id
         try await broker.execute(BookingResend(requestID: id)) { queries in
             let summary = await queries.summary(ofID: id)
             Output.standard.line("\(summary?.title ?? "The booking") will be mailed again.")

@@ -24,7 +24,7 @@ struct Status: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
-        let target = try await naming.resolve(booking, broker)
+        let target = try await naming.resolve(booking, actsUnasked: false, broker)
         let id = target.id
         try await broker.connected { client throws(ClientError) in
             let query = JSON.encode(BookingQuery(requestID: id))

@@ -13,14 +13,14 @@ struct TripName: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "What <trip> is. Needed if it matches several trips, "
-                + "and for a number in a script if any request or group id consists of digits.",
+                + "and for a number in a script or with --yes, if any request or group id consists of digits.",
             valueName: "kind"))
     var by: Kind?
 
     private typealias Match = (kind: Kind, trip: TripBookings)
 
     /// Looks up the trip.
-    func find(_ broker: Broker) async throws -> TripBookings {
+    func find(actsUnasked: Bool, _ broker: Broker) async throws -> TripBookings {
         let matches = try await broker.withClient { client throws(ClientError) in try await self.matches(broker, client)
         }
         guard var match = matches.first else {
@@ -33,7 +33,9 @@ struct TripName: ParsableArguments {
             throw TripProblem.ambiguous(
                 "\(text.shown) matches several trips. Add \(choices.joined(separator: ", or ")).")
         }
-        if by == nil, matches.map(\.kind) == [.number], !BookingNumber.isMeant(in: match.trip, broker) {
+        if by == nil, matches.map(\.kind) == [.number],
+            !BookingNumber.isMeant(in: match.trip, actsUnasked: actsUnasked, broker)
+        {
             throw TripProblem.notFound("No trip matches. " + BookingNumber.advice(on: text))
         }
         // The flag describes the installation, and does not belong in the output of `trip show --json`.

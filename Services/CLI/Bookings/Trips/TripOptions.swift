@@ -27,7 +27,7 @@ struct TripOptions: ParsableArguments {
     /// Looks up the trip, and passes it to `work` with the selection that the options describe.
     func withTrip(_ work: (BookedTrip, TripSelection) async throws -> Void) async throws {
         try await broker.reportingProblems {
-            let found = try await name.find(broker)
+            let found = try await name.find(actsUnasked: yes, broker)
             let trip = try await broker.lookUp { await $0.complete(found) }
             try await work(trip, TripSelection(of: trip, legs: legs, passengers: passengers))
         }

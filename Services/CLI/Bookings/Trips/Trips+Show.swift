@@ -16,7 +16,7 @@ extension Trips {
 
         func run() async throws {
             try await broker.reportingProblems {
-                let found = try await name.find(broker)
+                let found = try await name.find(actsUnasked: false, broker)
                 if broker.json { return Output.standard.line(JSON.encode(found)) }
                 try await broker.lookUp { await $0.complete(found) }.write()
             }
