@@ -23,17 +23,20 @@ extension Broker {
     ///   - show: prints a page; not called with `--json`.
     func askPages<Query: Answerable>(
         _ query: (String?) -> Query, to destination: String? = nil, next: (Query.Reply) -> String?,
-        show: (Query.Reply) -> Void
+        isEmpty: (Query.Reply) -> Bool = { _ in false }, show: (Query.Reply) -> Void
     ) async throws {
         try checkScope(of: Query.routingKey)
         var after: String?
         var isFirst = true
+        var pages = JSONPages()
         while isFirst || after != nil {
             let page = query(after)
             after = nil
             isFirst = false
             try await connected { client throws(ClientError) in
-                let answer = try await sendAndPrint(page, to: destination, by: client)
+                let answer = try await sendAndPrint(page, to: destination, by: client) { reply, body in
+                    pages.print(body, isEmpty: isEmpty(reply), isLast: next(reply) == nil)
+                }
                 guard case .answered(let value) = answer else { return ExitCode(1) }
                 if !json { show(value) }
                 after = next(value)
@@ -44,9 +47,12 @@ extension Broker {
 
     /// Sends a query or a command. With `--json` it prints the reply; otherwise it prints only a refusal or the reply's
     /// remarks.
-    /// - Parameter destination: the destination in the message. If it is unknown, a similar name is suggested.
+    /// - Parameters:
+    ///   - destination: the destination in the message. If it is unknown, a similar name is suggested.
+    ///   - printJSON: prints a reply that is no refusal.
     func sendAndPrint<Query: Answerable>(
-        _ query: Query, to destination: String? = nil, by client: BookingClient
+        _ query: Query, to destination: String? = nil, by client: BookingClient,
+        printJSON: (Query.Reply, [UInt8]) -> Void = { Output.standard.line($1) }
     ) async throws(ClientError) -> Answer<Query.Reply> {
         let isCommand = Query.Reply.self == CommandReply.self
         let body: [UInt8]
@@ -56,6 +62,10 @@ extension Broker {
         } catch {
             if isCommand, case .noAnswer = error { Output.error.line(Self.stillWaiting) }
             throw error
+        }
+        if json, case .answered(let reply)? = try? Answer<Query.Reply>(body) {
+            printJSON(reply, body)
+            return .answered(reply)
         }
         if json { Output.standard.line(body) }
         let answer = try Answer<Query.Reply>(body)

@@ -1,8 +1,10 @@
 """The programs keep their released subcommands, flags and settings, and the exit statuses and JSON fields of their commands."""
 
+import json
+
 import pytest
 
-from harness import require
+from harness import output_of, psql, require
 
 from .answers import field_differences
 from .flags import flags_of
@@ -26,3 +28,21 @@ def test_statuses_and_fields_are_as_recorded(servers, binaries, script):
     assert_intended(script, {
         version: compare(read_json_lines(HERE / version / f"{script}.jsonl"), results, "fields", field_differences)
         for version in versions_of(script)})
+
+
+def test_list_is_one_page_in_a_store_that_exceeds_one_scan(servers, binaries):
+    """Release 1.1 printed one line, and scripts read only that line."""
+    with installation_for_scripts(servers, binaries) as installation:
+        installation.start_all(["booking-intake", "pricing"])
+
+        def bookings(*arguments):
+            return output_of("bookings", *arguments, "--json", "--timeout", "300", env=installation.env).splitlines()
+
+        passenger = ["--name", "Ana", "--age", "34", "--email", "ana@example.com", "--destination", "Cali"]
+        bookings("request", *passenger)
+        psql(installation.env["DATABASE_URL"], """
+            INSERT INTO bookings OVERRIDING SYSTEM VALUE SELECT copy.* FROM bookings b, generate_series(1, 12000) n, jsonb_populate_record(
+                b, jsonb_build_object('number', nextval('bookings_number_seq'), 'request_id', 'copy-' || n)) copy""")
+        bookings("request", "--publisher", "shop-7", *passenger)
+        for publisher, count in ("shop-7", 1), ("shop-8", 0):
+            assert [len(json.loads(page)["bookings"]) for page in bookings("list", "--publisher", publisher)] == [count]

@@ -34,7 +34,7 @@ struct BookingListCommand: AsyncParsableCommand {
                     ["status": status?.rawValue, "from": from, "to": to, "after": after].mapValues {
                         $0.map(FieldValue.text)
                     })
-            }, next: \.next
+            }, next: \.next, isEmpty: \.bookings.isEmpty
         ) { page in
             count += page.bookings.count
             for booking in page.bookings { Output.standard.line(Self.line(booking)) }

@@ -24,7 +24,7 @@ struct Changes: AsyncParsableCommand {
                     ["destination": destination, "flight_id": flight, "after": after].mapValues {
                         $0.map(FieldValue.text)
                     })
-            }, next: \.next
+            }, next: \.next, isEmpty: \.changes.isEmpty
         ) { page in
             changes += page.changes
         }

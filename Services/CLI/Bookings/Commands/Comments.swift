@@ -28,7 +28,7 @@ struct Comments: AsyncParsableCommand {
                 Unvalidated<CommentsQuery>(
                     ["destination": destination, "from": from, "to": to, "sentiment": sentiment, "after": after]
                         .mapValues { $0.map(FieldValue.text) })
-            }, next: \.next
+            }, next: \.next, isEmpty: \.comments.isEmpty
         ) { page in
             for comment in page.comments {
                 let stars = comment.rating.map { ", \($0) of 5" } ?? ""

@@ -51,12 +51,16 @@ struct Find: AsyncParsableCommand {
     private func fetchPages(_ search: inout PagedSearch, by client: BookingClient) async throws(ClientError) -> ExitCode
     {
         let start = ContinuousClock.now
-        repeat {
-            guard case .answered(let page) = try await broker.sendAndPrint(search.query, by: client) else {
-                return ExitCode(1)
-            }
+        var pages = JSONPages()
+        var continues = true
+        while continues {
+            var body: [UInt8] = []
+            let answer = try await broker.sendAndPrint(search.query, by: client) { body = $1 }
+            guard case .answered(let page) = answer else { return ExitCode(1) }
             search.add(page)
-        } while search.continues(after: start.duration(to: .now))
+            continues = search.continues(after: start.duration(to: .now))
+            if broker.json { pages.print(body, isEmpty: page.bookings.isEmpty, isLast: !continues) }
+        }
         if broker.json || search.found.isEmpty { return .success }
         let summaries = await broker.lookups(on: client).summaries(of: search.found)
         BookingSummary.table(of: summaries).write(to: .standard)

@@ -46,7 +46,7 @@ extension Flights {
 
         func run() async throws {
             var flights: [Flight] = []
-            try await broker.askPages(query, next: \.next) { flights += $0.flights }
+            try await broker.askPages(query, next: \.next, isEmpty: \.flights.isEmpty) { flights += $0.flights }
             if broker.json { return }
             if let output { return try Spreadsheet(timetable: flights).save(to: output) }
             Self.table(of: flights).write(to: .standard)

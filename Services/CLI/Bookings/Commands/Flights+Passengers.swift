@@ -62,7 +62,7 @@ extension Flights {
                     var query = PassengersQuery(flightID: id, after: after)
                     query.lostSeat = hasLostSeats ? true : nil
                     return query
-                }, next: \.next, show: { passengers += $0.passengers })
+                }, next: \.next, isEmpty: \.passengers.isEmpty, show: { passengers += $0.passengers })
             self.id = id
             self.hasLostSeats = hasLostSeats
             self.passengers = passengers

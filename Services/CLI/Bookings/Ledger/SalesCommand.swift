@@ -56,7 +56,9 @@ struct SalesCommand: AsyncParsableCommand {
                 try export.add(page.sales.map(columns.row), headings: columns.headings(currency: page.currency))
             }
         } else if broker.json {
-            try await readPages { _, body in Output.standard.line(body) }
+            var pages = JSONPages()
+            try await readPages { page, body in pages.print(body, isEmpty: page.sales.isEmpty, isLast: page.next == nil)
+            }
         } else {
             var listing = LedgerListing()
             try await readPages { page, _ throws(ExitCode) in try listing.write(page) }
