@@ -20,7 +20,7 @@ declare -rA PACKAGES_OF=(
     [artifacts]="$PACKAGING $IMAGE_BUILDING"
     [previous]="$PACKAGING $IMAGE_BUILDING"
     [registry]='docker-registry gh openssl skopeo'
-    [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2 python3-qpid-proton
+    [examples]="$PYTEST amqp-tools faketime openssl python3-pika python3-aio-pika python3-psycopg2 python3-qpid-proton
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
     # These only select Swift targets, require root, or mark a part that reads the manual's sentences or tables.

@@ -18,6 +18,8 @@ enum Lookup: Sendable {
 /// notifier's interface to booking-intake and the broker. notifier stores nothing itself: it queries the state of
 /// bookings, and publishes its results.
 protocol Intake: Sendable {
+    /// The database's time at an instant, according to the latest lookup.
+    func databaseTime(at instant: ContinuousClock.Instant) -> Timestamp
     /// Queries the current state of bookings, and returns a result for each lookup.
     func lookUp(_ lookups: [BookingLookup]) async -> [Lookup]
     /// - Returns: false if publishing has failed and must be retried.
@@ -25,6 +27,9 @@ protocol Intake: Sendable {
 }
 
 extension Intake {
+    /// The database's current time.
+    var now: Timestamp { databaseTime(at: .now) }
+
     func booking(_ requestID: String, tripAt: Timestamp? = nil) async -> Lookup {
         await lookUp([BookingLookup(requestID, tripAt: tripAt)])[0]
     }
@@ -33,6 +38,7 @@ extension Intake {
 /// The implementation of ``Intake`` that uses the broker. It has its own connections, so that its failures do not
 /// affect the consumers of mails.
 final class RemoteIntake: Intake {
+    private let clock = DatabaseClock()
     private let batcher: LookupBatcher
     /// Reports have their own connection, because the broker closes the channel if it refuses a report.
     private let reports: BookingClient
@@ -50,10 +56,12 @@ final class RemoteIntake: Intake {
                 metadata: ["error": "\(error)"])
         }
         let queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
-        batcher = LookupBatcher(queries, breaker: breaker)
+        batcher = LookupBatcher(queries, breaker: breaker, clock: clock)
         reports = BookingClient(service.name, of: service)
         logger = service.logger
     }
+
+    func databaseTime(at instant: ContinuousClock.Instant) -> Timestamp { clock.time(at: instant) }
 
     func lookUp(_ lookups: [BookingLookup]) async -> [Lookup] { await batcher.lookUp(lookups) }
 

@@ -9,10 +9,12 @@ final class LookupBatcher: Sendable {
 
     private let queries: QueryClient
     private let breaker: CircuitBreaker
+    private let clock: DatabaseClock
     /// The lookups without a result, oldest first. A task runs while there are any.
     private let waiting = Locked<[Waiting]>([])
 
-    init(_ queries: QueryClient, breaker: CircuitBreaker) {
+    init(_ queries: QueryClient, breaker: CircuitBreaker, clock: DatabaseClock) {
+        self.clock = clock
         self.queries = queries
         self.breaker = breaker
     }
@@ -45,12 +47,12 @@ final class LookupBatcher: Sendable {
 
     /// - Returns: the results of one or more of the first lookups.
     private func ask(_ lookups: [BookingLookup]) async -> [Lookup] {
-        if lookups.count == 1 { return [await ask(lookups[0])] }
         var query = BookingQuery(requestID: lookups[0].requestID)
         query.batch = lookups
         switch await queries.ask(BookingQuery.routingKey, query, as: BookingLookupResults.self) {
         case .success(let reply):
             guard let results = reply.results, 1...lookups.count ~= results.count else { break }
+            if let time = reply.at { clock.record(time) }
             return results.map { $0.booking.map(Lookup.found) ?? .lost }
         case .failure(.rejected): break
         case .failure(let failure): return lookups.map { _ in result(of: failure) }

@@ -18,7 +18,7 @@ struct Notification: Sendable {
     /// The basis of the mail's `Message-ID`. It is stable across redeliveries.
     var id: String
     var kind: Kind
-    let occurredAt: Timestamp
+    var occurredAt: Timestamp
     /// The state of the booking that the mail shows. A welcome mail has only the ids, name, address and language.
     var booking: BookingOutcome
     /// The former values of the fields that have changed.

@@ -53,7 +53,9 @@ final class Notifications: Sendable {
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func handle(_ received: ReceivedEvent<Notification>) async throws -> Disposition {
-        let (event, delivery) = (received.message, received.delivery)
+        let delivery = received.delivery
+        var event = received.message
+        if event.kind == .resent { event.occurredAt = intake.now }
         if event.booking.isInTripMail == true { return .done() }
         // Rejections and welcome mails have no currency.
         if let code = event.booking.currency { currencyMismatch.check(code) }
@@ -97,18 +99,20 @@ final class Notifications: Sendable {
         defer { keys.forEach(serializer.end) }
 
         var rules = MailRules(
-            now: .now, isRepeat: delivery.isRepeat, isInDoubt: isInDoubt(event, delivery),
+            now: intake.now, isRepeat: delivery.isRepeat, isInDoubt: isInDoubt(event, delivery),
             repeatsFailure: delivery.isReplay || delivery.isRedelivered, isUrgent: delivery.priority == .high)
         let doubtful = rules.isInDoubt ? event.events : []
         var decision = memory.withLock { rules.decide(event, &$0) }
         while !Task.isShuttingDownGracefully {
-            rules.now = .now
+            let start = ContinuousClock.now
             switch decision {
             case .readBooking(let event):
                 let lookup = await lookUp([event.booking])[0]
+                rules.now = intake.databaseTime(at: start)
                 decision = memory.withLock { rules.decide(event, booking: lookup, &$0) }
             case .readTrip(let event):
                 let trip = await cancelWhenGracefulShutdown { await TripView.read(for: event, from: self.intake) }
+                rules.now = intake.databaseTime(at: start)
                 decision = memory.withLock { rules.decide(event, trip: trip, &$0) }
             case .wait(let reason): return .unfinished(.retryForDays(reason))
             case .split(let mail): return .unfinished(.done(delivery.split(mail)))
@@ -131,7 +135,7 @@ final class Notifications: Sendable {
         async throws -> Disposition?
     {
         let sequences = memory.withLock { mail.parts.map($0.calendarSequence) }
-        switch try await mailer.send(mail, of: delivery, sequences: sequences) {
+        switch try await mailer.send(mail, of: delivery, sequences: sequences, at: intake.now) {
         case .sent:
             memory.withLock { $0.recordSent(mail, for: event.id, sequences: sequences) }
             log(mail.parts, mail: mail.isUpdated ? "sent with the booking's current state" : "sent")
@@ -149,7 +153,7 @@ final class Notifications: Sendable {
     /// Checks everything that the passenger may have been told about this message.
     /// - Parameter doubtful: the events whose mail an earlier attempt may have sent.
     private func finish(sent mail: Notification?, doubtful: [Notification]) async -> Progress {
-        let sentAt = Timestamp.now
+        let sentAt = intake.now
         let replaced = Set((mail?.parts ?? []).map(\.booking.requestID))
         let told = doubtful.filter { !replaced.contains($0.booking.requestID) } + [mail].compactMap(\.self)
         // Rejections and cancellations are final, so they need no check.

@@ -8,12 +8,18 @@ struct BookingLookups: Sendable {
 
     func handle(_ queries: [Received<BookingQuery>]) async throws -> [Disposition] {
         let requestIDs = queries.flatMap { $0.lookups?.map(\.requestID) ?? [$0.message.requestID] }
-        let found = try await store.bookings(where: "request_id = ANY(\(requestIDs)::text[])")
+        let rows = try await store.run(
+            """
+            SELECT \(StoredBooking.columnsWithZones), \(milliseconds: "now()") AS read_ms FROM bookings b
+            WHERE request_id = ANY(\(requestIDs)::text[])
+            """)
+        let found = try rows.map(StoredBooking.init)
+        let time = try rows.first?.time("read_ms")
         let bookings = Dictionary(found.map { ($0.requestID, $0) }) { first, _ in first }
         var dispositions: [Disposition] = []
         for query in queries {
             if let lookups = query.lookups {
-                dispositions.append(query.reply(json: try await results(of: lookups, in: bookings)))
+                dispositions.append(query.reply(json: try await results(of: lookups, in: bookings, at: time)))
             } else {
                 dispositions.append(try await disposition(on: query, bookings[query.message.requestID]))
             }
@@ -31,7 +37,9 @@ struct BookingLookups: Sendable {
     }
 
     /// The encoded reply to a query with the field `batch`.
-    private func results(of lookups: [BookingLookup], in bookings: [String: StoredBooking]) async throws -> [UInt8] {
+    private func results(of lookups: [BookingLookup], in bookings: [String: StoredBooking], at readAt: Timestamp?)
+        async throws -> [UInt8]
+    {
         var results: [BookingLookupResults.Result] = []
         for lookup in lookups {
             guard let booking = bookings[lookup.requestID], case .decided(var outcome) = booking.reply else {
@@ -41,7 +49,7 @@ struct BookingLookups: Sendable {
             if let time = lookup.tripAt { outcome.trip = try await store.tripMembers(of: booking, at: time) }
             results.append(.init(outcome))
         }
-        return Page.encode(results, as: BookingLookupResults.init)
+        return Page.encode(results) { BookingLookupResults($0, at: readAt) }
     }
 }
 

@@ -20,7 +20,7 @@ enum MailDecision: Sendable {
 
 /// The rules that lead from an event to a ``MailDecision``. They use only plain values, and perform no I/O.
 struct MailRules: Sendable {
-    /// The time before the query whose result is being decided about.
+    /// The database's time before the query whose result is being decided about.
     var now: Timestamp
     /// Whether the message has been handled before.
     var isRepeat = false
@@ -98,6 +98,8 @@ struct MailRules: Sendable {
     /// Whether the event is a booking's first and so new that a query before sending is not worth its cost.
     private func isFresh(_ event: Notification, _ memory: MailMemory) -> Bool {
         if isRepeat || isInDoubt || isOlder(event, than: Self.freshSeconds) { return false }
+        // An event from the future shows that `now` is wrong. The query then corrects the clock.
+        if event.occurredAt > now.advanced(bySeconds: Self.freshSeconds) { return false }
         if event.kind == .welcome { return true }
         let booking = event.booking
         // Events that were queued or stored by release 0.3 or earlier lack the departure.

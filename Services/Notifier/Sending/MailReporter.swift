@@ -29,7 +29,7 @@ final class MailReporter: Sendable {
         let reports = notification.parts.map { part in
             MailReport(
                 bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: part.id,
-                mail: Self.subject(of: part), at: .now, reason: reason)
+                mail: Self.subject(of: part), at: intake.now, reason: reason)
         }
         // The first member is reported last, because in release 1.0 the other members' events wait for its report.
         let messages = stride(from: 0, to: reports.count, by: MailReports.maxCount).reversed().map {

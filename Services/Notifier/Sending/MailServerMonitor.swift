@@ -15,12 +15,16 @@ final class MailServerMonitor: Sendable {
 
     private let client: SMTPClient
     private let sender: MailAddress
+    private let start = ContinuousClock.now
     private let lastState = Locked(State())
     private let progress = Locked(MailProgress())
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
     /// How long an observed state is reported without contacting the server again.
     private static let stateLifetime = Duration.seconds(10)
+
+    /// The number of failed attempts after which a mail is given up if the server refuses only its recipient.
+    private static let maxRefusals = 3
 
     init(_ settings: MailSettings) {
         client = settings.server
@@ -81,7 +85,7 @@ final class MailServerMonitor: Sendable {
         do {
             let result = try await client.send(
                 mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled,
-                allowedWait: delivery.allowedWait)
+                allowedWait: delivery.allowedWait, hasFailedOften: delivery.attempts >= Self.maxRefusals)
             record(result, address: address, firstAttempt: start - retryAge)
             return result
         } catch {
@@ -116,7 +120,9 @@ final class MailServerMonitor: Sendable {
             progress.withLock { $0.recordThrottling(of: address, affectsAll: affectsAll) }
         case .deferred(let reply):
             lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
-            fail(FailureScope(deferral: reply), reply)
+            // A new process does not know whether the server has accepted other mails since this mail's first attempt.
+            let scope = FailureScope(deferral: reply)
+            fail(scope == .unknown && firstAttempt < start ? .mailbox : scope, reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)
         case .refused(.content(let reply)): fail(.unknown, reply)
         case .unanswered(let reason): fail(.server, reason)

@@ -49,9 +49,13 @@ final class Mailer: Sendable {
     }
 
     /// Applies the hourly limit, and sends the mail if the limit allows it.
-    /// - Parameter sequences: the version of each part's calendar entry.
+    /// - Parameters:
+    ///   - sequences: the version of each part's calendar entry.
+    ///   - now: the database's time.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func send(_ notification: Notification, of delivery: Delivery, sequences: [Int]) async throws -> Result {
+    func send(_ notification: Notification, of delivery: Delivery, sequences: [Int], at now: Timestamp) async throws
+        -> Result
+    {
         guard let email = notification.email, let address = MailAddress(email) else {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
@@ -73,7 +77,7 @@ final class Mailer: Sendable {
         defer { if !isSent, limitPolicy != .unlimited { limit.release(email) } }
         do {
             let mail = settings.mail(notification, to: address, sequences: sequences)
-            let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
+            let age = max(0, now.milliseconds - notification.occurredAt.milliseconds)
             let result = try await transmit(mail, of: delivery, retryAge: hasFailed ? .milliseconds(age) : .zero)
             isSent = result == .sent
             return classify(result, of: notification, delivery)

@@ -14,7 +14,7 @@ extension MailText {
 
     /// - Parameter trip: has at least one member.
     init(trip: Notification, _ style: MailStyle) {
-        let all = MailedLeg.all(of: trip.members.map(\.withoutUnknownNames)).flatMap(\.members)
+        let all = MailedLeg.all(of: trip.membersWithKnownNames).flatMap(\.members)
         // A replaced booking whose successor is in this mail appears only in the sentences about the exchange.
         let shown = all.filter { trip.successor(of: $0.booking) == nil }
         let members = shown.isEmpty ? all : shown

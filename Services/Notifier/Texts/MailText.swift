@@ -106,4 +106,18 @@ extension Notification {
         if !booking.hasKnownFlight { notification.booking.flightID = nil }
         return notification
     }
+
+    /// The members ``withoutUnknownNames``. A member that was rejected only because of its group does not show whether
+    /// its flight is registered, but another member on that flight may.
+    var membersWithKnownNames: [Notification] {
+        members.map { member in
+            var known = member.withoutUnknownNames
+            let flight = member.booking.flightID
+            if flight != nil, let other = bookings.first(where: { $0.flightID == flight && $0.hasKnownFlight }) {
+                known.booking.flightID = flight
+                known.booking.destination = known.booking.destination ?? other.destination
+            }
+            return known
+        }
+    }
 }

@@ -5,12 +5,12 @@ extension Notification {
     /// 2026-01-01T00:00:00Z. A calendar entry's `SEQUENCE` has 31 bits, which hold 68 years of seconds from this time.
     private static let epoch = 1_767_225_600
 
-    /// The version (`SEQUENCE`) of the mail's calendar entry. Replicas share no counter, so the version is the time at
-    /// which the contents were current.
+    /// The version (`SEQUENCE`) of the mail's calendar entry. Replicas share no counter, so the version is the
+    /// database's time at which the contents were current.
     var calendarSequence: Int {
         // A new confirmation has version 0, so that a change in the same second still replaces it.
         if kind == .outcome, booking.status == .confirmed, checkedAt == nil { return 0 }
-        // A cancellation must have the highest version even if the replicas' clocks differ.
+        // A cancellation must have the highest version, even if the clock was set back.
         let margin = booking.status == .cancelled ? 86_400 : 0
         return min(max(1, Int(validAt.unixSeconds) - Self.epoch) + margin, Int(Int32.max))
     }

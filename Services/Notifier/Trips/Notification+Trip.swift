@@ -21,8 +21,8 @@ extension Notification {
     var isRepetition: Bool { kind == .resent || kind == .followUp }
 
     /// The time with which `query.booking` selects the transaction that the mail is about. A repetition needs the
-    /// latest transaction, and adds a day in case the database's clock is ahead.
-    var tripTime: Timestamp { isRepetition ? Timestamp.now.advanced(bySeconds: 86_400) : occurredAt }
+    /// latest transaction.
+    var tripTime: Timestamp { isRepetition ? .latest : occurredAt }
 
     /// A notification for each event in the message.
     var events: [Notification] {

@@ -33,7 +33,13 @@ package struct BookingLookupResults: Codable, Sendable {
     /// ignores `batch`.
     package let results: [Result]?
 
-    package init(_ results: [Result]) { self.results = results }
+    /// The database's time of the lookups. Nil if no booking was found, and in a reply from release 1.2 or earlier.
+    package let at: Timestamp?
+
+    package init(_ results: [Result], at time: Timestamp? = nil) {
+        self.results = results
+        at = time
+    }
 }
 
 extension BookingQuery {

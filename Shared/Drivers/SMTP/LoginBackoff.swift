@@ -11,6 +11,8 @@ struct LoginBackoff {
     private static let delays = Duration.seconds(4)...Duration.seconds(300)
 
     private var refusal: Refusal?
+    /// The number of sessions that are logged in. While there are any, a refusal only means that the server limits them.
+    var sessions = 0
 
     /// Call this before a login. It admits one attempt after each delay, and any attempt with a new token.
     /// - Returns: the last refusal if the login must not be tried yet.
@@ -25,6 +27,7 @@ struct LoginBackoff {
     }
 
     mutating func recordRefusal(_ error: SMTPUnavailable, token: String?, at now: ContinuousClock.Instant = .now) {
+        if sessions > 0 { return }
         let delay = refusal?.delay ?? Self.delays.lowerBound
         refusal = Refusal(error: error, token: token, delay: delay, nextAttempt: now + delay)
     }

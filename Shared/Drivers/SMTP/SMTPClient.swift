@@ -14,6 +14,9 @@ package actor SMTPClient {
     var availability = Availability()
     var throttledRecipients = ThrottledRecipients()
     var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
+    /// The latest accepted recipient outside the sender's domain. A server that blocks the sender may still accept
+    /// its local recipients.
+    private var lastRecipient: MailAddress?
     var isShortCheckRunning = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
@@ -40,9 +43,11 @@ package actor SMTPClient {
     ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
     ///   - allowedWait: how long a mail to a throttled recipient may be delayed. If it needs a longer delay, the result
     ///     is ``SMTPResult/withheld``.
+    ///   - hasFailedOften: whether a further refusal of only this recipient is final.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
     package func send(
-        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
+        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero,
+        hasFailedOften: Bool = false
     ) async throws(SMTPUnavailable) -> SMTPResult {
         let address = mail.to.address
         let isPaced = wasThrottled || throttledRecipients.contains(address)
@@ -50,7 +55,11 @@ package actor SMTPClient {
         let deadline = ContinuousClock.now + timeouts.queueWait
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
-                let result = try await connection.sendAndCheckServer(mail)
+                let result = try await connection.sendAndCheckServer(
+                    mail, reference: hasFailedOften ? lastRecipient : nil)
+                if result == .sent, address.domain.lowercased() != mail.from.address.domain.lowercased() {
+                    lastRecipient = address
+                }
                 if result != .interrupted { availability.recordSuccess() }
                 adaptPace(to: result, of: address, wasPaced: isPaced)
                 pool.endSending(connection, with: result)

@@ -10,6 +10,12 @@ actor SMTPConnection {
     private let server: SMTPServer
     private let timeouts: SMTPTimeouts
     private var link: SMTPLink?
+    /// Whether ``LoginBackoff`` counts this connection as a working session.
+    private var isLoggedIn = false {
+        didSet {
+            if isLoggedIn != oldValue { timeouts.loginBackoff.withLock { $0.sessions += isLoggedIn ? 1 : -1 } }
+        }
+    }
 
     init(server: SMTPServer, timeouts: SMTPTimeouts) {
         thread = ConnectionThread(name: "smtp")
@@ -17,7 +23,10 @@ actor SMTPConnection {
         self.timeouts = timeouts
     }
 
-    deinit { thread.stop() }
+    deinit {
+        if isLoggedIn { timeouts.loginBackoff.withLock { $0.sessions -= 1 } }
+        thread.stop()
+    }
 
     /// The connection's thread.
     nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
@@ -50,11 +59,25 @@ actor SMTPConnection {
         }
     }
 
+    /// Whether the server refuses the mail's recipient, although it accepts another recipient of the same sender.
+    private func refusesOnlyRecipient(of mail: Mail, comparedTo reference: MailAddress) -> Bool {
+        guard link?.hasRefusedRecipient == true else { return false }
+        let isAccepted = try? retryingIfStale { link throws(SMTPUnavailable) in
+            try link.accepts(reference, from: mail.from.address, within: timeouts.shortCheck)
+        }
+        return isAccepted == true
+    }
+
     /// Sends a mail, and checks the server if the mail gets no reply. If that check fails too, the failure is
     /// attributed to the server instead of the mail.
+    /// - Parameter reference: an address that is known to be valid. If the server still accepts that address, a
+    ///   permanent refusal of the mail's recipient is final, whatever its wording.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
-    func sendAndCheckServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
+    func sendAndCheckServer(_ mail: Mail, reference: MailAddress? = nil) throws(SMTPUnavailable) -> SMTPResult {
         let result = try send(mail)
+        if case .deferred(let reply) = result, let reference, refusesOnlyRecipient(of: mail, comparedTo: reference) {
+            return .refused(.recipient(reply))
+        }
         guard case .unanswered = result else { return result }
         guard var failure = checkFailure(within: timeouts.silence.timeout() * 2) else { return result }
         failure.mayHaveArrived = true
@@ -64,7 +87,7 @@ actor SMTPConnection {
     /// Closes the connection asynchronously on its own thread, because QUIT waits for a reply.
     nonisolated func closeLater() { Task { await self.close() } }
 
-    private func close() { link = nil }
+    private func close() { (link, isLoggedIn) = (nil, false) }
 
     /// Sends a mail.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
@@ -102,9 +125,10 @@ actor SMTPConnection {
             if let token { try current.setToken(token) }
             let result = try action(current)
             if isNew { timeouts.loginBackoff.withLock { $0.recordSuccess() } }
-            link = current
+            (link, isLoggedIn) = (current, true)
             return result
         } catch {
+            isLoggedIn = false
             if error.isLoginRefusal { timeouts.loginBackoff.withLock { $0.recordRefusal(error, token: token) } }
             guard !isNew, error.isPrompt, current.wasReused else { throw error }
             return try retryingIfStale(action)

@@ -55,6 +55,12 @@ extension SMTPDialogue {
     private static let loginCodes = [530, 534, 535, 538]
     private static let closingCode = 421
 
+    /// Whether the server has refused the recipient with a permanent code, for a reason other than a full mailbox.
+    var isRecipientRefused: Bool {
+        guard stage == .recipient, let code, code / 100 == 5 else { return false }
+        return code != 552 && RefusalCause.status(text)?.subject != 2
+    }
+
     /// Classifies a mail's failure by the server's replies.
     /// - Parameters:
     ///   - failure: libcurl's error message.

@@ -14,6 +14,9 @@ class Mail(NamedTuple):
     message_id: str
     # By booking number: the departure as in `DTSTART`, or None for a cancelled booking.
     departures: dict
+    text: str
+    # The calendar entries' versions.
+    sequences: list
 
 
 class Mailboxes(socketserver.ThreadingTCPServer):
@@ -22,6 +25,8 @@ class Mailboxes(socketserver.ThreadingTCPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Conversation)
         self.mails = []
+        # The reply to RCPT for an address, or for all addresses under "*".
+        self.refusals, self.refused = {}, 0
         self.url = f"smtp://127.0.0.1:{self.server_address[1]}?starttls=never"
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
@@ -37,6 +42,11 @@ class Conversation(socketserver.StreamRequestHandler):
     def handle(self):
         self.wfile.write(b"220 mail.example.com\r\n")
         for line in self.rfile:
+            if line.upper().startswith(b"RCPT"):
+                if refusal := self.server.refusals.get(re.search(r"<(.*)>", line.decode())[1], self.server.refusals.get("*")):
+                    self.server.refused += 1
+                    self.wfile.write(refusal.encode() + b"\r\n")
+                    continue
             if line.upper().startswith(b"DATA"):
                 self.wfile.write(b"354 go on\r\n")
                 self.receive()
@@ -53,10 +63,11 @@ class Conversation(socketserver.StreamRequestHandler):
 
 
 def parse(data):
-    mail, departures = email.message_from_bytes(data, policy=email.policy.default), {}
+    mail, departures, sequences = email.message_from_bytes(data, policy=email.policy.default), {}, []
     for part in mail.walk():
         if part.get_content_type() == "text/calendar":
             entry = part.get_content()
+            sequences.append(int(re.search(r"(?m)^SEQUENCE:(\d+)", entry)[1]))
             number = int(re.search(r"(?m)^UID:\D*(\d+)", entry)[1])
             departures[number] = None if "METHOD:CANCEL" in entry else re.search(r"(?m)^DTSTART:(\w+)", entry)[1]
-    return Mail(mail["to"].addresses[0].addr_spec, mail["message-id"], departures)
+    return Mail(mail["to"].addresses[0].addr_spec, mail["message-id"], departures, mail.get_body(("plain",)).get_content(), sequences)

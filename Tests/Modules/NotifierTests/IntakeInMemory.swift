@@ -15,6 +15,8 @@ final class IntakeInMemory: Intake {
         /// The members whose latest outcome belongs to a later transaction.
         var superseded: Set<String> = []
         var queryCount = 0
+        /// The time at which the database's clock stands still; nil while it runs.
+        var time: Timestamp?
         var reports: [MailReports] = []
 
         /// The changes of the transaction that the trip describes; nil if it describes the latest outcomes.
@@ -56,6 +58,10 @@ final class IntakeInMemory: Intake {
         store(booking.cancelled(at: dawn))
         state.withLock { _ = $0.superseded.insert(booking.requestID) }
     }
+
+    func stopClock(at time: Timestamp) { state.withLock { $0.time = time } }
+
+    func databaseTime(at instant: ContinuousClock.Instant) -> Timestamp { snapshot.time ?? .now }
 
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 

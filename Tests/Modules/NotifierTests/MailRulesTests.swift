@@ -23,6 +23,9 @@ struct MailRulesTests {
 
     static let table = [
         Row(testDescription: "a new booking needs no query", expected: "send", age: 0, lookup: .lost),
+        Row(
+            testDescription: "erased, on a slow clock", expected: "skip", age: -300,
+            lookup: .found(confirmed(email: nil))),
         Row(testDescription: "unchanged", expected: "send"),
         Row(testDescription: "rescheduled since", expected: "update", lookup: .found(delayed)),
         Row(testDescription: "cancelled since", expected: "update", lookup: .found(booked.seatLost)),

@@ -25,8 +25,8 @@ struct OutdatedMailTests {
 
     @Test("is not preceded by a query if the booking is fresh")
     func fresh() async throws {
-        // The time is in the future, so that the event is still fresh after a slow start.
-        let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
+        let outcome = confirmed(at: .now).on("AV1")
+        intake.stopClock(at: outcome.occurredAt)
         _ = try await replica().handle(delivery(outcome), on: server) { #expect(intake.snapshot.queryCount == 0) }
         #expect(try calendar("SEQUENCE") == ["0"] && calendar("DTSTART") == ["20310315T020500Z"])
     }

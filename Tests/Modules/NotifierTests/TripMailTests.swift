@@ -79,8 +79,9 @@ struct TripMailTests {
 
     @Test("is sent without a query if it is new, and has the same Message-ID after a query")
     func newMail() async throws {
+        intake.stopClock(at: .now)
         let outcomes = family.map { member in
-            var outcome = confirmed(member.requestID, number: member.bookingNumber, at: .now.advanced(bySeconds: 3_600))
+            var outcome = confirmed(member.requestID, number: member.bookingNumber, at: intake.now)
             outcome.groupID = "trip"
             intake.store(outcome)
             return outcome

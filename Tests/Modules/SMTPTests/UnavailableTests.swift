@@ -72,6 +72,14 @@ struct UnavailableTests {
         #expect(backoff.admit(token: "new", at: start + .seconds(1_200)) == nil)
     }
 
+    @Test("A refused further session does not delay the logins that replace working sessions")
+    func sessionLimit() {
+        var backoff = LoginBackoff()
+        backoff.sessions = 2
+        backoff.recordRefusal(SMTPUnavailable("421 too many sessions"), token: nil)
+        #expect(backoff.admit(token: nil) == nil)
+    }
+
     @Test("Waiting mails do not each repeat a refused login")
     func refusedLogin() async throws {
         let server = try MailServer(#"{"login": ["user", "word"]}"#)
