@@ -19,7 +19,8 @@ struct BadReplicaTests {
             let firstTerm = try await system.stored(term)
 
             var names = ["Ana 0"]
-            async let starving: Void = starve(slow)
+            let starving = Task { await starve(slow) }
+            defer { starving.cancel() }
             try await shop.wait("the lease has moved") {
                 names.append("Ana \(names.count)")
                 try shop.rename("b", to: names.suffix(1))

@@ -57,7 +57,7 @@ struct RestoreTests {
                     try await system.redis("CONFIG", "GET", "dir").split(separator: "\n").last.map(String.init) ?? ""
                 let shop = try Shop(system)
                 try await run("/bin/cp", ["-a", data + "/appendonlydir", data + "/copy"])
-                try shop.send("booking.cancel", #"{"request_id": "\(booking.requestID)"}"#, .bare)
+                try shop.send("booking.cancel", #"{"request_id": "\#(booking.requestID)"}"#, .bare)
                 try await shop.wait("it is counted") { try await system.report().bookingsCancelled == 1 }
                 for process in system.replicas(of: "stats") { process.signal(SIGKILL) }
                 try await privateServers.act("kill", "redis")
