@@ -25,7 +25,7 @@ def permissions(write: str) -> Objects:
 
 
 def topics(keys: str) -> Objects:
-    return [{"user": "@", "vhost": "/", "exchange": "bookings", "write": f"^({keys})$", "read": "^$"},
+    return [{"user": "@", "vhost": "/", "exchange": "bookings", "write": rf"^({keys})(?!\n)$", "read": "^$"},
             {"user": "@", "vhost": "/", "exchange": "booking_outcomes", "write": "^$", "read": r"^@\.[^.]*$"}]
 
 

@@ -50,7 +50,8 @@ def allowed_keys(sender: str, name: str) -> str:
 
 def permission(sender: str) -> str:
     """The topic permission of `upstream` or `operator` on the exchange `bookings`."""
-    return f"^({allowed_keys(sender, PUBLISHER_NAME)})$"
+    # `$` alone would also match before a final line break.
+    return rf"^({allowed_keys(sender, PUBLISHER_NAME)})(?!\n)$"
 
 
 def query_queues() -> list[str]:

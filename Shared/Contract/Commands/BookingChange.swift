@@ -56,6 +56,8 @@ public struct BookingChange: TableMessage {
     /// Adds a problem to `fields` if the change sets no field.
     func requireValue(_ fields: inout Fields) {
         guard [passengerName, email, flightID, phone, language].allSatisfy({ $0 == nil }) else { return }
+        fields.reportIgnored()
+        guard fields.problems.isEmpty else { return }
         fields.report("passenger_name", "is missing, as are email and flight_id: nothing would change", .missing)
     }
 }

@@ -101,6 +101,9 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
     /// The id of the group, as in the command.
     public let groupID: String
+    /// The publisher that owns the bookings, which is `unknown` if the command named none. Nil in the replies of
+    /// releases up to 1.2.
+    public package(set) var publisher: String?
     /// The bookings, in the order of the requests.
     public let bookings: [Line]
     /// The names of the fields of the group and its requests that had no effect; nil if there are none.
@@ -114,7 +117,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
     private enum CodingKeys: String, CodingKey {
         case groupID = "group_id"
-        case bookings, ignored
+        case publisher, bookings, ignored
     }
 }
 

@@ -27,8 +27,8 @@ struct Fields {
     private let spellings: Spellings?
     /// The number of fields that were read and were present in the message.
     private var foundCount = 0
-    /// The names of the lenient fields whose invalid values were ignored.
-    private var unusable: [String] = []
+    /// The problems of the lenient fields, whose invalid values were ignored.
+    private var unusable: [Problem] = []
 
     init(_ object: JSON.Object, _ spellings: Spellings? = nil) {
         self.object = object
@@ -49,7 +49,7 @@ struct Fields {
     var isFullyRead: Bool { foundCount == object.members.count && problems.isEmpty && unusable.isEmpty }
 
     /// The names of the members that had no effect: unknown fields, and lenient fields with invalid values.
-    var unknown: [String] { (spellings?.unknown ?? []) + unusable }
+    var unknown: [String] { (spellings?.unknown ?? []) + unusable.map(\.field) }
 
     /// A field's value as it was sent; nil if it is absent.
     subscript(field: String) -> JSON.Value? { spellings?.values[field] ?? object[field] }
@@ -72,8 +72,14 @@ struct Fields {
     mutating func lenient<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         let count = problems.count
         let value = optional(field, rule)
-        if problems.count > count { unusable.append(problems.removeLast().field) }
+        if problems.count > count { unusable.append(problems.removeLast()) }
         return value
+    }
+
+    /// Records the ignored members as problems, for a command that would have no effect without them.
+    mutating func reportIgnored() {
+        problems += unusable
+        for name in UnknownFields.listed(spellings?.unknown ?? []) { report(name, "has no effect here", .notAllowed) }
     }
 
     /// Whether a field has no problem so far.

@@ -1,10 +1,11 @@
 """A shop that ends every routing key with its name, and sends no `user_id`."""
 
+import pty
 import uuid
 
 import pytest
 
-from harness import Installation
+from harness import Installation, run
 
 from .shop import Shop, request
 
@@ -48,6 +49,35 @@ def test_reply_to_a_group_names_an_unknown_hold(shop, seats, status):
     requests = [request(f"{flight}.{hold}", flight_id=flight, hold_id=hold) for hold in (flight, "mistyped")]
     reply = shop.reply(shop.send("booking.group.shop-7", {"group_id": flight, "requests": requests}))
     assert (reply["bookings"][1]["status"], reply.get("ignored")) == (status, ["requests[1].hold_id"])
+
+
+def test_reply_to_a_group_names_a_hold_for_another_flight(shop):
+    held, other = new_flight(shop, seats=1), new_flight(shop, seats=1)
+    assert shop.ask("seats.hold.shop-7", {"hold_id": held, "flights": [{"flight_id": held, "seats": 1}]})["ok"]
+    group = {"group_id": other, "requests": [request(other, flight_id=other, hold_id=held)]}
+    assert shop.reply(shop.send("booking.group.shop-7", group)).get("ignored") == ["requests[0].hold_id"]
+
+
+@pytest.mark.parametrize("key, publisher", [("booking.group.shop-7", "shop-7"), ("booking.group", "unknown")])
+def test_reply_to_a_group_names_its_publisher(shop, key, publisher):
+    assert shop.ask(key, {"group_id": publisher, "requests": [request(f"of-{publisher}")]})["publisher"] == publisher
+
+
+@pytest.mark.parametrize("field, value", [("phone", 600123456), ("has_pet", True)])
+def test_refusal_names_the_field_that_was_sent(shop, field, value):
+    reply = shop.ask("trip.change.shop-7", {"request_ids": ["any"], field: value})
+    assert [problem["field"] for problem in reply["problems"]] == [field]
+
+
+@pytest.mark.parametrize("command", [["cancel", "--yes"], ["trip", "cancel", "--yes"], ["comment"]], ids=" ".join)
+def test_command_without_a_question_reads_digits_as_an_id_on_a_terminal(installation, shop, command):
+    shop.ask("booking.request", request("9000001"))
+    stranger = shop.ask("booking.request", request(uuid.uuid4().hex))
+    arguments = [str(stranger["booking_number"]), *(["Late"] if command == ["comment"] else []), "--timeout", "2"]
+    terminal, attached = pty.openpty()
+    with open(terminal, "rb"), open(attached, "wb"):
+        assert run("bookings", *command, *arguments, env=installation.env, stdin=attached, stdout=attached, stderr=attached).returncode != 0
+    assert shop.ask("query.booking", {"request_id": stranger["request_id"]})["status"] == "confirmed"
 
 
 def test_reply_to_an_exchange_names_an_unknown_hold(shop):

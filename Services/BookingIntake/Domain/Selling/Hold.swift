@@ -16,6 +16,11 @@ struct Hold {
     let contentHash: Int
     let reply: Answer<HoldAnswer>
 
+    /// False if the hold was granted for other flights only.
+    func mayInclude(_ flight: StoredKey) -> Bool {
+        guard case .answered(let granted) = reply else { return true }
+        return granted.flights.contains { StoredKey($0.flightID) == flight }
+    }
 }
 
 /// The seats of a valid hold on one flight.

@@ -36,8 +36,8 @@ struct Sale {
     var seats: SeatInventory
     /// The valid holds that the requests name.
     var holds: [HeldSeats.Key: HeldSeats] = [:]
-    /// The named holds that their publisher does not have, not even as expired holds.
-    var unknownHolds: Set<HoldKey> = []
+    /// The named holds that their publisher does not have for the request's flight, not even as expired holds.
+    var unknownHolds: Set<HeldSeats.Key> = []
     /// The rejected requests, by booking number.
     private(set) var rejections: [Int: Rejection] = [:]
     /// The prices that are held or differ from the destination's price, by booking number.
@@ -85,7 +85,7 @@ struct Sale {
     /// The fields of a group or an exchange that name an unknown hold, for the reply's `ignored`.
     func ignoredFields(of party: [Request]) -> [String] {
         party.enumerated().compactMap { index, request in
-            guard let hold = request.hold?.hold, unknownHolds.contains(hold) else { return nil }
+            guard let hold = request.hold, unknownHolds.contains(hold) else { return nil }
             return "requests[\(index)].hold_id"
         }
     }

@@ -4,6 +4,7 @@ import CarameloPostgres
 extension GroupAnswer {
     init(_ groupID: String, _ bookings: [StoredBooking], ignoring names: [String]) {
         self.init(groupID: groupID, bookings: Line.all(of: bookings))
+        publisher = bookings.first?.publisher
         if !names.isEmpty { ignored = UnknownFields.listed(names) }
     }
 }

@@ -31,7 +31,7 @@ extension PostgresConnection {
         let lookup = lookUpHeldSeats(named)
         let seats = try seats()
         let holds = try heldSeats(foundBy: lookup, on: seats)
-        let invalid = requests.compactMap(\.hold).filter { holds[$0] == nil }.map(\.hold)
+        let invalid = requests.compactMap(\.hold).filter { holds[$0] == nil }
         return Sale(seats: seats, holds: holds, unknownHolds: try unknownHolds(among: invalid, logger: logger))
     }
 

@@ -33,16 +33,16 @@ extension PostgresConnection {
         return holds
     }
 
-    /// Finds, counts and logs the holds that their publisher has never had. The usual cause is a request without the
-    /// publisher's name.
-    func unknownHolds(among invalid: [HoldKey], logger: Logger) throws(PostgresError) -> Set<HoldKey> {
+    /// Finds, counts and logs the holds that their publisher has never had for the request's flight. The usual cause is
+    /// a request without the publisher's name.
+    func unknownHolds(among invalid: [HeldSeats.Key], logger: Logger) throws(PostgresError) -> Set<HeldSeats.Key> {
         if invalid.isEmpty { return [] }
-        let known = try holds(invalid)()
-        let unknown = invalid.filter { known[$0] == nil }
-        guard let first = unknown.first else { return [] }
+        let known = try holds(invalid.map(\.hold))()
+        let unknown = invalid.filter { known[$0.hold]?.mayInclude($0.flight) != true }
+        guard let first = unknown.first?.hold else { return [] }
         Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
         logger.warning(
-            "requests name an unknown hold; check that their routing key names the hold's publisher",
+            "requests name an unknown hold; check that their flight and their routing key match the hold",
             metadata: ["count": "\(unknown.count)", "publisher": "\(first.publisher)", "hold_id": "\(first.id)"])
         return Set(unknown)
     }
