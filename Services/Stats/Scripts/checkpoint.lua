@@ -72,25 +72,37 @@ local function has_lasting_surplus(key, changed_at)
     return false
 end
 
--- Only a restart or a failover loses Redis's latest writes. At other times, a missing event is merely late.
-local CHECKS_AFTER_RESTART = 10
 local function record_restart()
     local info = redis.pcall('INFO', 'server')
     local run_id = type(info) == 'string' and info:match('run_id:(%x+)')
     if not run_id or run_id == get('run_id') then return end
-    if get('run_id') then redis.call('HSET', C, 'restarted', number) end
+    if get('run_id') then redis.call('HSET', C, 'restarted', number, 'missed_at', now()) end
     redis.call('HSET', C, 'run_id', run_id)
 end
--- The lowest booking number whose recent outcome or cancellation may not be counted; nil if all are counted.
-local function first_missing_event()
+-- The lowest booking number whose outcome or cancellation may not be counted; nil if all are counted.
+local function first_missing_event(outcomes)
     local recent, missing = {}, nil
-    for value in ARGV[13]:gmatch('%d+') do recent[#recent + 1] = tonumber(value) end
+    for value in outcomes:gmatch('%d+') do recent[#recent + 1] = tonumber(value) end
     if #recent == 0 then return nil end
     if count_outcomes(recent[1], recent[2]) < recent[3] then missing = recent[1] end
     for i = 4, #recent do
         if count_events('cancelled', recent[i], recent[i]) == 0 then missing = math.min(missing or last, recent[i]) end
     end
     return missing
+end
+-- Like 'first_missing_event', but ignores events that are merely late. Only a restart or a failover loses Redis's latest
+-- writes, and the same events must stay missing for about one interval between checkpoints.
+local CHECKS_AFTER_RESTART, MAX_LATENESS = 3, 9000
+local function first_lost_event(is_settled)
+    local missing = first_missing_event(get('missed') or '')
+    if missing then
+        if not is_settled then redis.call('HSET', C, 'missed_at', now()) end
+        return math.abs(now() - field('missed_at')) >= MAX_LATENESS and missing or nil
+    end
+    redis.call('HDEL', C, 'missed')
+    if get('restarted') and number < field('restarted') + CHECKS_AFTER_RESTART and first_missing_event(ARGV[13]) then
+        redis.call('HSET', C, 'missed', ARGV[13], 'missed_at', now())
+    end
 end
 
 local is_behind = field('generation') < generation
@@ -149,12 +161,10 @@ if field('left') > 0 then
     if not is_stuck and not is_again then return reply() end
     return reply(field('first'), field('last'), get('why'))
 end
-if is_settled and get('restarted') and number < field('restarted') + CHECKS_AFTER_RESTART then
-    local missing = first_missing_event()
-    if missing then
-        begin(generation, false)
-        return ask(math.floor(missing / PART_SIZE), last_part, 'Redis has lost its latest events')
-    end
+local lost = first_lost_event(is_settled)
+if lost then
+    begin(generation, false)
+    return ask(math.floor(math.min(lost, last) / PART_SIZE), last_part, 'Redis has lost its latest events')
 end
 for i = 14, #ARGV, 9 do
     local chunk, changed_at, children, confirmed_from =

@@ -27,6 +27,8 @@
 --   backlog_at       the time of the latest checkpoint that followed an outage or showed a backlog of events
 --   run_id, restarted
 --                    the id of Redis's process at the latest checkpoint, and the first checkpoint with that id
+--   missed, missed_at
+--                    a checkpoint's recent outcomes, some of which are not counted after a restart; and since when
 --   sweep            the SCAN cursor for deleting the keys of earlier generations; absent if there are none
 --
 -- All other keys have the prefix 'stats:BASE:', where BASE is the field 'base':
@@ -92,7 +94,7 @@ end
 local function begin(after, from_nothing)
     local generation = whole(math.max(now(), after + 1, field('generation') + 1))
     redis.call('HSET', C, 'generation', generation)
-    redis.call('HDEL', C, 'left', 'asked', 'asked_at', 'wanted_at')
+    redis.call('HDEL', C, 'left', 'asked', 'asked_at', 'wanted_at', 'missed')
     if from_nothing then
         redis.call('HSET', C, 'base', generation, 'sweep', 0)
         redis.call('HDEL', C, 'candies_since')
