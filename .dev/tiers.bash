@@ -41,7 +41,7 @@ declare_ci_tier() {
         with_servers swift_tests "$(tests_in Faults)"
     part ci tools debug tests "The modules of the chaos verifier" \
         swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
-    part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
+    part ci diagnosis release tests "The diagnosis of four faults and two harmless operations" test_diagnosis quick
     part ci services debug tests,mail "The expensive tests of the modules" with_servers swift_tests "$EXPENSIVE_TESTS"
     part ci faults debug - "Services killed at crash points" \
         chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
