@@ -91,13 +91,13 @@ local function first_missing_event(outcomes)
     return missing
 end
 -- Like 'first_missing_event', but ignores events that are merely late. Only a restart or a failover loses Redis's latest
--- writes, and the same events must stay missing for about one interval between checkpoints.
-local CHECKS_AFTER_RESTART, MAX_LATENESS = 3, 9000
+-- writes, and the same events must stay missing without a backlog. A checkpoint's events are already 'quiet' ms late.
+local CHECKS_AFTER_RESTART, MAX_LATENESS = 3, 19000
 local function first_lost_event(is_settled)
     local missing = first_missing_event(get('missed') or '')
     if missing then
-        if not is_settled then redis.call('HSET', C, 'missed_at', now()) end
-        return math.abs(now() - field('missed_at')) >= MAX_LATENESS and missing or nil
+        if not is_settled or waiting > 0 then redis.call('HSET', C, 'missed_at', now()) end
+        return quiet + math.abs(now() - field('missed_at')) >= MAX_LATENESS and missing or nil
     end
     redis.call('HDEL', C, 'missed')
     if get('restarted') and number < field('restarted') + CHECKS_AFTER_RESTART and first_missing_event(ARGV[13]) then
