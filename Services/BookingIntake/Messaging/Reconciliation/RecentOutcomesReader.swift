@@ -20,9 +20,9 @@ actor RecentOutcomesReader {
 
     /// - Parameter age: younger outcomes and cancellations are omitted.
     func outcomes(upTo last: Int, olderThan age: Duration) async throws -> RecentOutcomes? {
-        // A replica that has just started does not know how far the loss may reach back.
-        let start = marks.count == Self.maxMarks ? marks[0] : (0, Timestamp(milliseconds: 0))
-        let first = max(start.0, last - SettledChunk.size) + 1
+        if marks.isEmpty { marks = [try await firstMark(interval: age)] }
+        let start = marks[0]
+        let first = max(start.booking, last - SettledChunk.size) + 1
         let range = try await store.run(
             """
             SELECT count(*) AS decided, coalesce(max(number), 0) AS last FROM bookings
@@ -31,8 +31,21 @@ actor RecentOutcomesReader {
             """)[0]
         let outcomes = try await RecentOutcomes(
             first: first, last: range.int("last"), decided: range.int("decided"),
-            cancelled: cancellations(since: start.1, olderThan: age))
+            cancelled: cancellations(since: start.time, olderThan: age))
         return outcomes.decided == 0 && outcomes.cancelled.isEmpty ? nil : outcomes
+    }
+
+    /// Stands for the checkpoints before this replica's start, as far back as the marks would reach.
+    private func firstMark(interval: Duration) async throws -> (booking: Int, time: Timestamp) {
+        let latest = try await store.run("SELECT \(milliseconds: "made_at") AS made_ms FROM checkpoints")[0]
+        let time = try latest.time("made_ms").advanced(bySeconds: -Self.maxMarks * Int(interval.components.seconds))
+        guard try await store.isBuilt(.sales) else { return (0, time) }
+        let sale = try await store.run(
+            """
+            SELECT number FROM bookings WHERE total_price IS NOT NULL AND settled_at < \(time: time)
+            ORDER BY settled_at DESC LIMIT 1
+            """)
+        return (try sale.first?.int("number") ?? 0, time)
     }
 
     private func cancellations(since start: Timestamp, olderThan age: Duration) async throws -> [Int] {
