@@ -14,7 +14,7 @@ def not_ready(service):
 
 def queue_deleted(system):
     system.servers.api("DELETE", "queues", "/", "notifier.settled")
-    yield not_ready("booking-intake"), "the queue 'notifier.settled' is missing"
+    yield not_ready("booking-intake"), "missing: notifier.settled"
     system.import_definitions()
 
 
