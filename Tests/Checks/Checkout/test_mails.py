@@ -77,11 +77,7 @@ def test_last_mails_are_true(kills, servers, binaries):
             if family % 30 == 20:
                 schedule(shop, "out", f"2100-01-10T12:{family // 2}:00Z")
             if kills and family % 4 == 0:
-                name, index = "booking-intake" if family % 20 == 0 else "notifier", chance.randrange(2)
-                if PREVIOUS_BINARIES and name == "notifier":
-                    # A notifier of 1.1 can lose a follow-up mail in a crash, so only the first kill hits that release.
-                    index = 1 if family == 4 else 0
-                replicas.kill(name, index)
+                replicas.kill("booking-intake" if family % 20 == 0 else "notifier", chance.randrange(2))
 
         expected = departures(shop)
         assert len(expected) == FAMILIES * 4 + FAMILIES // 3 * 2

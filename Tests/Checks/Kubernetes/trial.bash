@@ -51,7 +51,13 @@ keeps_page_token() {
     [[ -n $token && $(page_token) == "$token" ]]
 }
 
-keeps_page_closed() { [[ -z $(page_token) ]]; }
+# A trial that was installed with 1.1 or earlier has no token.
+keeps_page_closed() {
+    in_cluster patch secret caramelo-bundled --type json --patch '[{"op": "remove", "path": "/data/page-token"}]'
+    upgrade
+    are_ready
+    [[ -z $(page_token) ]]
+}
 
 has_disk_limit() {
     in_cluster exec caramelo-rabbitmq-0 -- rabbitmqctl -q eval 'rabbit_disk_monitor:get_disk_free_limit().' | grep -x 1000000000
