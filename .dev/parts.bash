@@ -19,21 +19,27 @@ test_kubernetes() { KUBECONFIG=$kubeconfig Tests/Checks/Kubernetes/check "$@"; }
 run_verifier() { "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"; }
 
 # A valid run with few commands, as after a calibration on a busy machine, meets too few faults, and counts as skipped.
+readonly MIN_CHAOS_COMMANDS=500 MIN_CHAOS_RATE=10
+
 chaos() {
     local report=$local/chaos
     run_verifier --report "$report" "$@" || return
-    jq -r '(.counts.commands | add) as $sent | select($sent < 500 or .setup.rate < 10) |
-        "skipped: a chaos run: \($sent) commands at \(.setup.rate) a second prove too little; it needs 500 at 10 a second"' \
-        "$report/report.json"
+    jq -r --argjson commands "$MIN_CHAOS_COMMANDS" --argjson rate "$MIN_CHAOS_RATE" '
+        (.counts.commands | add) as $sent | select($sent < $commands or .setup.rate < $rate) |
+        "skipped: a chaos run: \($sent) commands at \(.setup.rate) a second prove too little; " +
+        "it needs \($commands) at \($rate) a second"' "$report/report.json"
 }
 
 test_diagnosis() { with "CARAMELO_TEST_DIAGNOSIS=${CARAMELO_TEST_DIAGNOSIS:-$1}" swift_tests '^ChaosTests\.DiagnosisTests'; }
 
 long_chaos() {
-    local rate
-    rate=$(sustainable_rate 400) || return
+    local sustainable rate
+    sustainable=$(sustainable_rate 400) || return
     # The faults keep the services from working for most of the time. At the full rate the backlog would only grow.
-    chaos --seconds 600 --rate $(((rate + 3) / 4))
+    rate=$(((sustainable + 3) / 4))
+    # With debug builds on 2 cores, a quarter can be too little even if the machine is idle.
+    ((rate >= MIN_CHAOS_RATE)) || rate=$((sustainable < MIN_CHAOS_RATE ? sustainable : MIN_CHAOS_RATE))
+    chaos --seconds 600 --rate "$rate"
 }
 
 # Prints the commands a second that a long run may send: half of what this machine sustains, and at most $1. To measure

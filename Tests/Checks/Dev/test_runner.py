@@ -169,3 +169,14 @@ def test_chaos_run_needs_enough_commands(checkout, dev_test, rate, sent, status)
     (checkout / ".local/chaos/report.json").write_text(json.dumps(report))
     actual_status, output, _ = dev_test("long")
     assert (actual_status, "prove too little" in output) == (status, status == 1), output
+
+
+@pytest.mark.parametrize("sustainable, rate", [(168, 42), (22, 10), (10, 10), (4, 4)])
+def test_long_chaos_run_reaches_the_minimum_rate_if_the_machine_allows_it(checkout, dev_test, sustainable, rate):
+    (checkout / ".dev/tiers.bash").write_text(f"""
+        prepare_parts() {{ :; }}
+        sustainable_rate() {{ echo {sustainable}; }}
+        chaos() {{ echo "$@" >>runs.log; }}
+        declare_parts() {{ part long chaos debug - Run long_chaos; }}
+    """)
+    assert dev_test("long")[2] == f"--seconds 600 --rate {rate}"
