@@ -40,7 +40,8 @@ struct DiagnosisCase: Sendable {
     private static let ofNetworks: [DiagnosisCase] = [
         fault(.networkCut, .network(toBroker, .cut), "pricing"),
         fault(.networkOneWay, .network(toRedis, .blocked([.toService])), "Redis"),
-        fault(.networkHalfOpen, .network(toPostgres, .halfOpen), "PostgreSQL"),
+        // Not PostgreSQL, where the effect varies: a pool that is not full opens new connections, which work.
+        fault(.networkHalfOpen, .network(toRedis, .halfOpen), "Redis"),
         fault(.cutOff, .busiest(toPostgres, .silent), "booking-intake"),
     ]
 
