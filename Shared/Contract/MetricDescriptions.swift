@@ -31,6 +31,8 @@ package enum MetricDescriptions {
         "caramelo.ready": "Whether this replica is ready, as /readyz reports it.",
         "caramelo.reconnects": "Reconnections to the broker.",
         "caramelo.retried.messages": "Messages that failed and are retried, by number of failures.",
+        "caramelo.slowness.grade":
+            "The grade that lowers this replica's consumer priority: 0 to 4 by its delay, and 5 while all its mails fail.",
         "caramelo.stalled": "Whether the messages of a queue make no progress or fail repeatedly in this replica.",
         "caramelo.version": "1 for the running version.",
         "caramelo.waiting_messages":

@@ -104,7 +104,7 @@ struct ConsumeRole: ConnectionRole {
         guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
         // The broker refuses `basic.get` (405) if the queue has a single active consumer.
         let slowly = slowly && !subscription.isQuery && lastError?.code != .server(405)
-        machine.grade = health.slowness.grade
+        machine.grade = health.grade
         try perform(machine.start(isWithdrawn: workload.isWithdrawn, slowly: slowly, at: .now), on: &connection)
     }
 
@@ -124,7 +124,7 @@ struct ConsumeRole: ConnectionRole {
     /// messages.
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
         let (finished, isShuttingDown) = (buffer.finished, buffer.isClosed)
-        machine.grade = health.slowness.grade
+        machine.grade = health.grade
         var actions = isShuttingDown ? [] : machine.adaptPriority(finished: finished, withheld: arrived.count, at: .now)
         if actions.isEmpty {
             actions = machine.adaptPrefetch(finished: finished, isShuttingDown: isShuttingDown, at: .now)

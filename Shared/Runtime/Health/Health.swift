@@ -17,6 +17,9 @@ package final class Health: Sendable {
     /// is shown.
     package enum Observer: CaseIterable, Sendable { case connection, consumer, lease, service }
 
+    /// Identifies this process among the replicas.
+    let id = MessageID.random()
+    private let isUnableToWork = Locked(false)
     private let measuredSlowness = Locked(Slowness())
     private let hasStarted = Locked(false)
     private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
@@ -26,7 +29,6 @@ package final class Health: Sendable {
     private let prober = Locked<Prober?>(nil)
     private let lastOutage = Locked<ContinuousClock.Instant?>(nil)
     private let lostConnections = Locked(0)
-    private let id = MessageID.random()
     private let start = ContinuousClock.now
     private let missing: MissingParts
     private let logger: Logger
@@ -50,6 +52,12 @@ package final class Health: Sendable {
     var serverDelay: Duration { prober.withLock { $0 }?.delay ?? .zero }
 
     var slowness: Slowness { measuredSlowness.withLock { $0 } }
+
+    /// Determines the consumer priority: zero is the best grade.
+    var grade: Int { isUnableToWork.withLock { $0 } ? Slowness.maxGrade + 1 : slowness.grade }
+
+    /// While the value is true, the replica has the worst grade, so that other replicas get the work first.
+    package func setUnableToWork(_ isUnable: Bool) { isUnableToWork.withLock { $0 = isUnable } }
 
     func recordDelay(_ delay: Duration) { measuredSlowness.withLock { $0.record(delay) } }
 
@@ -170,6 +178,7 @@ package final class Health: Sendable {
 
     /// Adds the progress of the subscriptions to the state, and exports the state as metrics.
     func observe(_ subscriptions: [Subscription], _ workloads: [Workload], in registry: PrometheusRegistry) {
+        registry.observe("caramelo.slowness.grade") { Double(self.grade) }
         registry.observe("caramelo.ready") { self.report.isEmpty ? 1 : 0 }
         for (subscription, workload) in zip(subscriptions, workloads) {
             self.workloads.withLock { $0.append((subscription, workload)) }

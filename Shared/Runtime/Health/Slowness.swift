@@ -5,6 +5,7 @@
 struct Slowness {
     /// The delays from which the grades 1 to 4 begin.
     private static let limits = [25, 100, 400, 1_600].map { Duration.milliseconds($0) }
+    static let maxGrade = limits.count
     /// The number of recent measurements. The grade rises if most of them are higher, and falls if all are lower.
     static let window = 5
     /// A replica that is slow again within `within` measurements of its recovery is probably slow only under load. It

@@ -16,8 +16,9 @@ private struct HealthResponder: Sendable {
     private static let minProblemAge = Duration.seconds(2)
 
     func handle(_ queries: [Received<HealthQuery>]) async -> [Disposition] {
-        // Only samplers set this field.
-        if queries.contains(where: { $0.message.omitsQueues != nil }) { service.shutdownNotice.recordSample() }
+        // Only samplers and other replicas set this field, and replicas use the default exchange.
+        let isSampled = queries.contains { $0.message.omitsQueues != nil && !$0.delivery.isFromDefaultExchange }
+        if isSampled { service.shutdownNotice.recordSample() }
         async let queues = queries.allSatisfy { $0.message.omitsQueues == true } ? [] : queueCounts()
         var replica = service.health.replica
         var health = replica.isStarting == true ? starting(&replica) : await running(uptime: replica.uptime)

@@ -22,6 +22,7 @@ struct SlownessWatch: Sendable {
     }
 
     private func measure() async {
+        let previousGrade = health.grade
         // The interval varies, because a CPU quota is renewed periodically, and a fixed interval could always meet the
         // start of a period.
         let due = ContinuousClock.now + .milliseconds(Int.random(in: 900..<1_100))
@@ -34,8 +35,8 @@ struct SlownessWatch: Sendable {
         }
         if before.grade > 0, before.count.isMultiple(of: Slowness.window) { delay += throttling() }
         health.recordDelay(delay)
-        let after = health.slowness
-        if after.grade != before.grade { announce(after, previously: before) }
+        log(health.slowness, previously: before)
+        if health.grade != previousGrade { updateConsumers() }
     }
 
     /// Zero without a connection, because an outage is reported separately.
@@ -55,14 +56,20 @@ struct SlownessWatch: Sendable {
         return .now - end
     }
 
-    private func announce(_ slowness: Slowness, previously: Slowness) {
+    private func log(_ slowness: Slowness, previously: Slowness) {
+        let isReported = slowness.reportedDelay != nil
+        let hasNewState = isReported != (previously.reportedDelay != nil)
+        guard hasNewState || slowness.grade != previously.grade else { return }
+        let isSlower = hasNewState ? isReported : slowness.grade > previously.grade
+        broker.service.logger.log(
+            level: isReported || hasNewState ? .info : .debug,
+            isSlower ? "slow, so faster replicas are preferred" : "faster again",
+            metadata: ["grade": "\(slowness.grade)"])
+    }
+
+    private func updateConsumers() {
         // A change of priority can requeue messages, which must not make them suspects.
         health.recordOutage()
-        let isReported = slowness.reportedDelay != nil || previously.reportedDelay != nil
-        broker.service.logger.log(
-            level: isReported ? .info : .debug,
-            slowness.grade > previously.grade ? "slow, so faster replicas are preferred" : "faster again",
-            metadata: ["grade": "\(slowness.grade)"])
         for consumer in broker.consumers {
             // A closed connection has no consumer to change. The next consumer reads the grade when it starts.
             consumer.connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
