@@ -11,6 +11,8 @@ import Logging
 /// The lock of a flight also protects its held seats.
 struct Database: Sendable {
     let pool: PostgresPool
+    /// The server and database name in the URL.
+    let address: String
     let logger: Logger
     /// The currency in this replica's settings.
     let currency: Currency
@@ -22,6 +24,7 @@ struct Database: Sendable {
     ///   - files: the TLS files, unless the URI specifies other files.
     init(url: String, files: TLSFiles, currency: Currency = .cop, logger: Logger) {
         pool = PostgresPool(url: url, applicationName: "booking-intake", files: files, size: 6)
+        address = PostgresConnection.address(inURL: url)
         self.currency = currency
         self.logger = logger
         locks = LockIsolation(logger: logger)

@@ -131,6 +131,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package static let obsoleteStreams = "obsolete streams"
         /// The part of the warning about a broker that has returned without its data.
         package static let brokerData = "broker data"
+        /// The part of the warning about a database that replicas on another broker or virtual host use too.
+        package static let sharedDatabase = "shared database"
 
         package init(_ part: String, error: String) {
             self.part = part
@@ -167,6 +169,22 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
+    /// The database that a replica of booking-intake uses, as of the replica's latest probe.
+    package struct Database: Codable, Sendable, Equatable {
+        /// The hosts, ports and database name in `DATABASE_URL`.
+        package let address: String
+        /// Differs between a database and every copy of it, and changes when the server restarts.
+        package let id: String
+        /// The time of the latest heartbeat in the database.
+        package let heartbeat: Timestamp
+
+        package init(address: String, id: String, heartbeat: Timestamp) {
+            self.address = address
+            self.id = id
+            self.heartbeat = heartbeat
+        }
+    }
+
     /// The identity and state of a replica, and the work that it has done since its start.
     package struct Replica: Codable, Sendable, Equatable {
         /// A random id, which changes with each start.
@@ -189,6 +207,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package var delay: Int?
         /// Only booking-intake reports confirmations.
         package var confirmations: Confirmations?
+        /// Only booking-intake reports its database, from release 1.4 on.
+        package var database: Database?
 
         package init(id: String, uptime: Int, handled: [String: Int]) {
             self.id = id
@@ -197,7 +217,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
 
         private enum CodingKeys: String, CodingKey {
-            case id, handled, host, confirmations
+            case id, handled, host, confirmations, database
             case isStarting = "starting"
             case startupError = "startup_error"
             case delay = "delay_ms"

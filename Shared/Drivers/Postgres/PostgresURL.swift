@@ -10,6 +10,13 @@ extension PostgresConnection {
         do { _ = try PostgresURL(url) } catch { return error.description }
         return nil
     }
+
+    /// The hosts, ports and database name of a connection URL, without any secret, such as `db1:5432/bookings`.
+    package static func address(inURL url: String) -> String {
+        let options = (try? PostgresURL(url))?.options ?? [:]
+        let host = options["host"] ?? options["hostaddr"] ?? "localhost"
+        return "\(host):\(options["port"] ?? "5432")/\(options["dbname"] ?? options["user"] ?? "")"
+    }
 }
 
 /// A validated connection URL, normalized so that all versions of libpq parse it in the same way.
