@@ -1,3 +1,5 @@
+import CarameloContract
+import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
 
@@ -12,16 +14,22 @@ extension Database {
     private static let maxWait = Duration.seconds(8)
 
     var probe: ServerProbe {
-        ServerProbe("PostgreSQL", responses: { pool.responseCount }) {
+        let identity = Locked<ServiceHealth.Database?>(nil)
+        var probe = ServerProbe("PostgreSQL", responses: { pool.responseCount }, delay: pool.takeFastestResponse) {
             do {
-                try await checkingAvailability(lockWait: Self.maxWait) { try await pool.withoutQueuing(check) }
+                let found = try await checkingAvailability(lockWait: Self.maxWait) {
+                    try await pool.withoutQueuing(check)
+                }
+                identity.withLock { $0 = found }
             } catch is LockTimeout {
                 throw Blocked(description: "another session has locked a table that every booking needs; see pg_locks")
             }
         }
+        probe.database = { identity.withLock { $0 } }
+        return probe
     }
 
-    private func check(on connection: PostgresConnection) async throws {
+    private func check(on connection: PostgresConnection) async throws -> ServiceHealth.Database {
         let row = try await connection.statements { connection throws(PostgresError) in
             connection.limitLockWaits(to: Self.maxWait)
             // The statement deletes nothing, but needs the same table locks as a booking's writes. The first column
@@ -30,12 +38,15 @@ extension Database {
                 """
                 WITH b AS (DELETE FROM bookings WHERE false), c AS (DELETE FROM customers WHERE false),
                     a AS (DELETE FROM announcements WHERE false)
-                SELECT current_epoch() AS epoch, \(.currency) AS currency,
+                SELECT current_epoch() AS epoch, \(.currency) AS currency, \(.databaseID) AS id,
+                    \(.heartbeatTime) AS heartbeat_ms,
                     EXISTS (SELECT FROM heartbeat WHERE at > \(ago: Self.maxWait)) AS has_committed
                 """)
         }[0]
         try requireOwnCurrency(stored: try row.string("currency"))
         if try !row.bool("has_committed") { try await requireNoBlockedCommit(on: connection) }
+        return ServiceHealth.Database(
+            address: address, id: try row.string("id"), heartbeat: try row.time("heartbeat_ms"))
     }
 
     /// An old heartbeat alone is no outage: its row may be locked, or its job may be waiting for the pool.

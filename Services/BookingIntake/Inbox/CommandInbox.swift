@@ -36,8 +36,8 @@ final class CommandInbox: MessageStore {
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
 
-    /// Whether ``ConsumerRegistry`` knows a much faster replica, to which this replica leaves the leases and the
-    /// execution.
+    /// Whether ``ConsumerRegistry`` knows a much faster replica, which gets the first chance at the leases and at
+    /// each command.
     var isOutpaced: Bool {
         get { outpaced.withLock { $0 } }
         set { outpaced.withLock { $0 = newValue } }

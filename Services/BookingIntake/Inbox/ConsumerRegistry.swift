@@ -22,6 +22,12 @@ actor ConsumerRegistry {
     private static let isOverdue: PostgresStatement =
         "checked_at < \(ago: .seconds(reportSeconds)) AND (silent_seconds > 0 OR checked_at < \(ago: .seconds(2 * reportSeconds)))"
 
+    /// Whether a row's consumer has just reported. A report from the future precedes a change of the clock.
+    static let isRecent: PostgresStatement =
+        "silent_seconds = 0 AND checked_at BETWEEN \(ago: .seconds(reportSeconds + 3)) AND clock_timestamp()"
+    /// The grade that is reported until the replica has measured its delay. It is worse than any measured grade.
+    private static let unmeasured = 100
+
     private var database: Database { inbox.database }
 
     init(inbox: CommandInbox) { self.inbox = inbox }
@@ -30,8 +36,9 @@ actor ConsumerRegistry {
         let ids = QueueDrain.requestQueues.map(broker.consumerID)
         let slowness = broker.slownessGrade
         let start = ContinuousClock.now
-        try await report(ids, slowness, broker)
-        let hasFasterReplica = slowness == 0 ? false : try await hasReplica(fasterThan: slowness, besides: ids)
+        try await report(ids, slowness ?? Self.unmeasured, broker)
+        var hasFasterReplica = false
+        if let slowness, slowness > 0 { hasFasterReplica = try await hasReplica(fasterThan: slowness, besides: ids) }
         let since = fasterReplicaSince ?? start
         fasterReplicaSince = hasFasterReplica ? since : nil
         inbox.isOutpaced = hasFasterReplica && .now - since >= Self.minLead
@@ -39,11 +46,11 @@ actor ConsumerRegistry {
 
     /// Whether another replica has recently reported no delay, or a grade that is lower by two. A smaller difference
     /// may be noise.
-    private func hasReplica(fasterThan slowness: Int, besides ids: [String?]) async throws -> Bool {
+    func hasReplica(fasterThan slowness: Int, besides ids: [String?]) async throws -> Bool {
         try await database.run(
             """
             SELECT FROM consumers WHERE slowness <= \(max(0, slowness - 2)) AND id <> ALL(\(ids.compactMap(\.self))::text[])
-                AND silent_seconds = 0 AND checked_at > \(ago: .seconds(Self.reportSeconds + 3))
+                AND \(Self.isRecent)
             """
         ).first != nil
     }

@@ -16,7 +16,8 @@ package actor PostgresConnection {
     private let statementTimeout: Duration
     private let session: PostgresSession
     private let connectSeconds: Int
-    private let onResponse: @Sendable () -> Void
+    /// Is called after each successful round trip, with its duration; a login has none.
+    private let onResponse: @Sendable (Duration?) -> Void
 
     private var link: PostgresLink?
     /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a different,
@@ -66,7 +67,7 @@ package actor PostgresConnection {
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
         statementTimeout: Duration = .seconds(30), idleTimeout: Duration? = nil,
         connectSeconds: Int = defaultConnectSeconds, thread: ConnectionThread? = nil,
-        onResponse: @escaping @Sendable () -> Void = {}
+        onResponse: @escaping @Sendable (Duration?) -> Void = { _ in }
     ) {
         self.onResponse = onResponse
         ownsThread = thread == nil
@@ -251,7 +252,7 @@ package actor PostgresConnection {
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
-        onResponse()
+        onResponse(nil)
         return (link, try !session.configure(on: link))
     }
 
@@ -264,6 +265,9 @@ package actor PostgresConnection {
         var calls: [PostgresLink.Call] = []
         var timer: Timer?
         for statement in statements {
+            if isInTransaction, Abandonment.isAbandoned() {
+                throw PostgresError(.timedOut, "the transaction was abandoned")
+            }
             let parameters = try CStrings(statement.parameters)
             let prepared = try prepare(statement, on: link)
             calls.append(PostgresLink.Call(sql: statement.sql, name: prepared.name, parameters: parameters))
@@ -291,8 +295,9 @@ package actor PostgresConnection {
         let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
         if let name = prepared.name {
             nextName += 1
+            let start = ContinuousClock.now
             try link.prepare(sql, name: name, within: statementTimeout)
-            onResponse()
+            onResponse(.now - start)
         }
         if isCached { statementCache[sql] = prepared }
         return prepared
@@ -303,7 +308,7 @@ package actor PostgresConnection {
         let start = ContinuousClock.now
         defer { timer.record(duration: ContinuousClock.now - start) }
         let result = try body()
-        onResponse()
+        onResponse(.now - start)
         return result
     }
 

@@ -56,10 +56,14 @@ package final class PostgresPool: Sendable {
     private let telemetry = PoolTelemetry()
     private let state: Locked<State>
 
-    private let responses = Locked(0)
+    private let responses = Locked<(count: Int, fastest: Duration?)>((0, nil))
 
     /// The number of successful round trips on all connections.
-    package var responseCount: Int { responses.withLock { $0 } }
+    package var responseCount: Int { responses.withLock(\.count) }
+
+    /// The shortest round trip that has ended since the previous call; `nil` if none has ended. It shows the delay of
+    /// the network, and not the waits for locks, commits or a free connection.
+    package func takeFastestResponse() -> Duration? { responses.withLock { $0.fastest.take() } }
 
     var waitingCount: Int { state.withLock { $0.waiters.count } }
 
@@ -198,7 +202,12 @@ package final class PostgresPool: Sendable {
         PostgresConnection(
             url: url, applicationName: applicationName, files: files, idleTimeout: Self.idleTimeout,
             connectSeconds: connectSeconds, thread: thread
-        ) { [weak self] in self?.responses.withLock { $0 += 1 } }
+        ) { [weak self] duration in
+            self?.responses.withLock { responses in
+                responses.count += 1
+                if let duration { responses.fastest = min(duration, responses.fastest ?? duration) }
+            }
+        }
     }
 
     /// Opens a connection that has been reserved.

@@ -19,6 +19,8 @@ struct ConsumeRole: ConnectionRole {
     let workload: Workload
     let topology: TopologyDeclaration
     private let health: Health
+    /// Performs the action `republishWaiting` in the background.
+    var republishWaiting: @Sendable () -> Void = {}
     var machine: ConsumerStateMachine
     /// The latest term that has ended with an orderly close of its channel.
     private(set) var releasedTerm: LeaseTerm?
@@ -81,7 +83,7 @@ struct ConsumeRole: ConnectionRole {
 
     mutating func pause(on connection: inout AMQPConnection) throws(AMQPError) {
         let now = ContinuousClock.now
-        if !arrived.isEmpty, !machine.withholdsDeliveries(at: now) {
+        if !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) {
             // The workers get the deliveries all at once, so that they form one batch.
             buffer.put(arrived)
             arrived.removeAll(keepingCapacity: true)
@@ -125,7 +127,10 @@ struct ConsumeRole: ConnectionRole {
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
         let (finished, isShuttingDown) = (buffer.finished, buffer.isClosed)
         machine.grade = health.grade
-        var actions = isShuttingDown ? [] : machine.adaptPriority(finished: finished, withheld: arrived.count, at: .now)
+        var actions = isShuttingDown ? [] : machine.adaptPriority(finished: finished, at: .now)
+        if actions.isEmpty, !isShuttingDown, machine.isHandoverDue(at: .now) {
+            actions = machine.handOver(consumers: try counts(on: &connection)?.consumers ?? 0, at: .now)
+        }
         if actions.isEmpty {
             actions = machine.adaptPrefetch(finished: finished, isShuttingDown: isShuttingDown, at: .now)
         }
@@ -190,6 +195,8 @@ struct ConsumeRole: ConnectionRole {
                 try connection.closeChannel(channel)
                 releasedTerm = machine.term
                 channelClosed()
+            case .republishWaiting:
+                republishWaiting()
             case .reconnect:
                 try acknowledge(on: &connection)
                 throw AMQPError(.connectionLost, "reduced the prefetch of '\(queue)', because its messages are large")
@@ -207,6 +214,7 @@ struct ConsumeRole: ConnectionRole {
 
     /// Discards the deliveries of a closed channel. The broker will redeliver them.
     private mutating func channelClosed() {
+        workload.recordRequeue(upTo: machine.generation)
         machine.channelClosed()
         tag = nil
         arrived = []

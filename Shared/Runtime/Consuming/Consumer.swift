@@ -23,7 +23,15 @@ struct Consumer: Sendable {
         publisher = hasOwnPublisher ? Publisher("publish \(queue)", service: service, besides: shared) : shared
         let thread: ConnectionThread? =
             if case .publisher = subscription.thread { shared.connection.thread } else { nil }
-        let role = ConsumeRole(subscription, buffer, workload, service)
+        var role = ConsumeRole(subscription, buffer, workload, service)
+        role.republishWaiting = { [buffer, publisher] in
+            let waiting = buffer.takeRemaining()
+            if waiting.isEmpty { return }
+            Task {
+                try await publisher.publish(waiting.map(\.forOwnQueue))
+                _ = buffer.finish(waiting)
+            }
+        }
         connection = service.connection(
             "consume \(queue)", .consumer(queue: queue, isFirst: isFirst), role, thread: thread)
     }

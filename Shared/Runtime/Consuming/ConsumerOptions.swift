@@ -12,9 +12,9 @@ struct ConsumerOptions {
     var needsLease: Bool
     /// False for health queries, which must reach every replica.
     var avoidsSlowReplica: Bool
-    /// True if messages are handled singly. A slow message must then neither use up the prefetch nor cause the
+    /// True if each batch is one message, such as a mail. A slow message must then neither use up the prefetch nor cause the
     /// redelivery of later messages.
-    var acknowledgesOutOfOrder: Bool
+    var handlesSingly: Bool
 
     init(_ subscription: Subscription) {
         minPrefetch = subscription.minPrefetch
@@ -22,7 +22,7 @@ struct ConsumerOptions {
         priority = subscription.isQuery ? nil : Self.processPriority
         needsLease = subscription.lease != nil
         avoidsSlowReplica = !subscription.isHealthQuery
-        acknowledgesOutOfOrder = subscription.batchLimit == 1
+        handlesSingly = subscription.batchLimit == 1
     }
 
     /// The consumer priority of a replica with a ``Slowness/grade``. Each grade is below all priorities of the previous

@@ -38,6 +38,8 @@ struct ConsumerStateMachine {
         /// Acknowledge the handled messages and close the connection, because the unacknowledged messages take too much
         /// memory. Closing only the channel would not help: messages in flight would still be read.
         case reconnect
+        /// Publish the messages that no worker has taken to their queue again, and mark the originals as handled.
+        case republishWaiting
     }
 
     static let maxPriority: Int64 = 1_000_000
@@ -46,6 +48,13 @@ struct ConsumerStateMachine {
     /// The memory limit for unacknowledged messages. Prefetch counts messages, not bytes, so hundreds of large messages
     /// would exhaust the memory, and again after each restart.
     private static let maxBytes = 32 << 20
+    /// How long a replica that has become slower may keep its messages. Most batches end within this time.
+    private static let handoverDelay = Duration.seconds(1)
+    /// How often a slow replica that is alone looks for another consumer.
+    private static let loneCheckInterval = Duration.seconds(3)
+    /// How long a slow replica waits before it subscribes again. It would otherwise get back the part of its messages
+    /// that exceeds the faster replica's prefetch.
+    private static let restAfterHandover = Duration.seconds(2)
 
     private let options: ConsumerOptions
     private(set) var state = State.stopped
@@ -65,7 +74,9 @@ struct ConsumerStateMachine {
     var grade = 0
     /// The grade that has determined the priority of the current consumer.
     private var subscribedGrade = 0
-    private var handover: Handover?
+    /// When the consumer gives up the messages that it holds, because faster replicas should get them.
+    private var handoverAt: Instant?
+    private var restEnd: Instant?
 
     init(_ options: ConsumerOptions, at now: Instant) {
         self.options = options
@@ -79,7 +90,8 @@ struct ConsumerStateMachine {
 
     /// The connection has opened, or the reason for a stop has ended. A queue with a lease waits for its lease instead.
     mutating func start(isWithdrawn: Bool, slowly: Bool, at now: Instant) -> [Action] {
-        guard state == .stopped, !isWithdrawn, !options.needsLease else { return [] }
+        guard state == .stopped, !isWithdrawn, !options.needsLease, now >= restEnd ?? now else { return [] }
+        restEnd = nil
         beginChannel(at: now)
         return [.openChannel, slowly ? fetch(suspects: 0) : endSlowStart()]
     }
@@ -95,7 +107,7 @@ struct ConsumerStateMachine {
         state = .stopped
         generation += 1
         acks = AckTracker()
-        handover = nil
+        handoverAt = nil
     }
 
     private mutating func beginChannel(at now: Instant) {
@@ -155,7 +167,7 @@ struct ConsumerStateMachine {
         var actions: [Action] = []
         if let tag = acks.finish(positions(of: finished)) { actions.append(.acknowledge(tag: tag, multiple: true)) }
         // A stuck batch keeps the prefetch from growing, and must not stop the other workers.
-        if options.acknowledgesOutOfOrder || prefetch.isWaiting(at: now) == false {
+        if options.handlesSingly || prefetch.isWaiting(at: now) == false {
             for tag in acks.takeDoneOutOfOrder() { actions.append(.acknowledge(tag: tag, multiple: false)) }
         }
         if case .handlingSuspect(let suspects) = state, acks.isEmpty { actions.append(fetch(suspects: suspects)) }
@@ -195,9 +207,7 @@ struct ConsumerStateMachine {
     }
 
     /// Whether acknowledgements must wait, so that no message arrives before the consumer is replaced.
-    func withholdsAcks(at now: Instant) -> Bool {
-        prefetch.isWaiting(at: now) == true || handover?.withholdsAcks(at: now) == true
-    }
+    func withholdsAcks(at now: Instant) -> Bool { prefetch.isWaiting(at: now) == true }
 
     /// Reduces the prefetch limit if the total size of the unacknowledged messages exceeds `maxBytes`.
     /// - Returns: whether the limit has changed. Reconnecting with the same limit would only deliver the same messages
@@ -212,20 +222,36 @@ struct ConsumerStateMachine {
 
     // MARK: Priority
 
-    /// Replaces the consumer if the ``grade`` has changed, and completes a ``Handover``. A replica that has become
-    /// faster waits until it happens to hold no message.
-    /// - Parameters:
-    ///   - finished: the handled deliveries that await their acknowledgement.
-    ///   - withheld: the number of deliveries that have not been passed to the workers.
-    mutating func adaptPriority(finished: [Delivery], withheld: Int, at now: Instant) -> [Action] {
+    /// Replaces the consumer if the ``grade`` has changed, or ends a term that is to be yielded, as soon as the consumer
+    /// happens to hold no unhandled message. Work continues as usual meanwhile. A replica that has become slower waits
+    /// only until ``isHandoverDue(at:)``.
+    /// - Parameter finished: the handled deliveries that await their acknowledgement.
+    mutating func adaptPriority(finished: [Delivery], at now: Instant) -> [Action] {
         let isOutdated = state == .consuming && options.avoidsSlowReplica && grade != subscribedGrade
         // Closing the channel would discard the queries that were read ahead. Queries expire, so the messages of a
         // cancelled consumer need no protection.
         if isOutdated, options.priority == nil { return [.cancel, subscribe()] }
-        if term == nil { handover = isOutdated && grade > subscribedGrade ? handover ?? Handover(start: now) : nil }
-        guard isOutdated || handover != nil else { return [] }
-        let requeued = handover?.withholdsDeliveries(at: now) == true ? withheld : 0
-        return acks.remaining(after: positions(of: finished)) == requeued ? [.closeChannel] : []
+        if term == nil {
+            handoverAt = isOutdated && grade > subscribedGrade ? handoverAt ?? now + Self.handoverDelay : nil
+        }
+        guard isOutdated || handoverAt != nil else { return [] }
+        return acks.remaining(after: positions(of: finished)) == 0 ? [.closeChannel] : []
+    }
+
+    func isHandoverDue(at now: Instant) -> Bool { handoverAt.map { now >= $0 } ?? false }
+
+    /// Gives the unhandled messages to the other replicas. A lone consumer keeps them.
+    ///
+    /// Closing the channel is safer than cancelling the consumer: RabbitMQ before 4.3 never requeues the messages of a
+    /// cancelled consumer whose node is lost. But it would repeat the messages in progress, so mails take that risk.
+    /// - Parameter consumers: the broker's count. It says nothing about the replicas that wait for a lease.
+    mutating func handOver(consumers: Int, at now: Instant) -> [Action] {
+        if term != nil { return [.closeChannel] }
+        handoverAt = consumers > 1 ? nil : now + Self.loneCheckInterval
+        guard consumers > 1 else { return [] }
+        if options.handlesSingly { return [.cancel, subscribe(), .republishWaiting] }
+        if grade >= Slowness.slowGrade { restEnd = now + Self.restAfterHandover }
+        return [.closeChannel]
     }
 
     // MARK: Periodic checks
@@ -280,7 +306,7 @@ struct ConsumerStateMachine {
     /// Begins to end the term, because a faster replica can take the lease. A new term is kept for a while, since the
     /// faster replica has just failed to take it.
     mutating func yieldLease(at now: Instant) {
-        if term != nil, now - subscribedAt > .seconds(5) { handover = handover ?? Handover(start: now) }
+        if term != nil, now - subscribedAt > .seconds(5) { handoverAt = handoverAt ?? now + Self.handoverDelay }
     }
 
     /// Ends the term `number`, because a batch could not be stored or the lease was taken over. A later term is not
@@ -297,15 +323,10 @@ extension ConsumerStateMachine {
 
     var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
 
-    /// Whether no message awaits its acknowledgement, and no grown prefetch is waiting to be reset.
+    /// Whether no message awaits its acknowledgement, and neither a grown prefetch nor a rest is waiting to end.
     var isIdle: Bool {
         let hasGrownPrefetch = state != .stopped && prefetch.isGrown
-        return acks.isEmpty && !hasGrownPrefetch
-    }
-
-    /// Whether new deliveries are withheld from the workers.
-    func withholdsDeliveries(at now: Instant) -> Bool {
-        isCollectingFirstBatch(at: now) || handover?.withholdsDeliveries(at: now) == true
+        return acks.isEmpty && !hasGrownPrefetch && restEnd == nil
     }
 
     /// Whether the first batch of a term is incomplete.

@@ -65,7 +65,7 @@ final class DeliveryBuffer: Sendable {
         }
     }
 
-    /// Takes the messages that ``close()`` has kept.
+    /// Takes the messages that wait for a worker, or that ``close()`` has kept.
     func takeRemaining() -> [Delivery] { state.withLock { $0.deliveries.takeAll() } }
 
     /// Marks messages as handled.

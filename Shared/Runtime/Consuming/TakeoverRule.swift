@@ -34,7 +34,7 @@ struct TakeoverRule {
     }
 
     /// The age from which a replica considers a takeover. A slow replica lets a faster replica try first.
-    static func minAge(isOutpaced: Bool) -> Duration { isOutpaced ? idleAge + .seconds(1) : minAge }
+    static func minAge(isOutpaced: Bool) -> Duration { isOutpaced ? minAge + renewalInterval : minAge }
 
     /// The time until a lease of this age is checked again.
     static func delay(atAge age: Duration) -> Duration {

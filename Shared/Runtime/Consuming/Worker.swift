@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloConnections
 import CarameloContract
 import Logging
 import ServiceLifecycle
@@ -120,12 +121,19 @@ struct Worker: Sendable {
         let start = ContinuousClock.now
         var batch = deliveries
         var attempt = 0
+        // Queries that were read ahead are already acknowledged, so the broker does not requeue them.
+        let isRequeued: @Sendable () -> Bool = { !subscription.isQuery && workload.isRequeued(deliveries[0]) }
         while true {
             if workload.isWithdrawn { throw BatchRequeued() }
             do {
-                let dispositions = try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
+                let dispositions = try await Abandonment.$isAbandoned.withValue(isRequeued) {
+                    try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
+                }
                 service.health.report(subscription.queue, nil)
                 return dispositions
+            } catch is DependencyUnavailable where isRequeued() {
+                if !workload.isWithdrawn { service.health.report(subscription.queue, nil) }
+                throw BatchRequeued()
             } catch let unavailable as DependencyUnavailable {
                 service.health.report(subscription.queue, unavailable.description)
                 service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])

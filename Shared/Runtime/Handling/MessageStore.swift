@@ -16,7 +16,8 @@ package protocol StoreBroker: Sendable {
     var canConclude: Bool { get }
 
     /// How slowly this replica works, from 0 for no noticeable delay. Each further grade is about four times slower.
-    var slownessGrade: Int { get }
+    /// The grade is `nil` during the first seconds, until enough delays have been measured.
+    var slownessGrade: Int? { get }
 
     /// Applies the dispositions as a consumer would, and returns when the broker has confirmed the resulting messages.
     /// - Parameter source: the store's name in traces.

@@ -49,7 +49,8 @@ package final class Health: Sendable {
         return (prober.probe.name, state)
     }
 
-    var serverDelay: Duration { prober.withLock { $0 }?.delay ?? .zero }
+    /// Zero for a service without a server; `nil` until the server's delay has been measured.
+    var serverDelay: Duration? { prober.withLock { $0 }.map(\.delay) ?? .zero }
 
     var slowness: Slowness { measuredSlowness.withLock { $0 } }
 
@@ -155,7 +156,7 @@ package final class Health: Sendable {
     }
 
     /// This replica's identity and state, and the counters from which a reader of two replies computes its rates.
-    var replica: ServiceHealth.Replica {
+    package var replica: ServiceHealth.Replica {
         let handled = workloads.withLock { $0 }.map { ($0.subscription.queue, $0.workload.handledCount) }
         var replica = ServiceHealth.Replica(
             id: id, uptime: Int((.now - start) / .milliseconds(1)), handled: Dictionary(handled, uniquingKeysWith: +))
@@ -163,6 +164,7 @@ package final class Health: Sendable {
         replica.host = Self.hostName
         replica.isStarting = !hasStarted.withLock { $0 }
         replica.delay = slowness.reportedDelay.map { Int($0 / .milliseconds(1)) }
+        replica.database = prober.withLock { $0 }?.probe.database()
         return replica
     }
 

@@ -10,20 +10,25 @@ final class Prober: Sendable {
         var roundsSinceStart = Int.max / 2
         /// The consecutive rounds in which checks have failed, or have waited without any response from the server.
         var failedRounds = 0
-        /// The number of consecutive checks that have passed, but slowly.
-        var slowChecks = 0
-        /// The duration of the latest check; zero if that check has failed.
-        var delay = Duration.zero
+        /// The number of consecutive response times that were slow.
+        var slowResponses = 0
+        /// The latest response time.
+        var delay: Duration?
         var responses = 0
         var hasPassed = false
         /// Only a successful check clears the error.
         var error: String?
+
+        mutating func record(_ delay: Duration) {
+            self.delay = delay
+            slowResponses = delay >= Slowness.reportedLimit ? slowResponses + 1 : 0
+        }
     }
 
     /// After this many rounds, a silent server is unavailable, and an outage is worth a handover to another replica.
     private static let failureThreshold = 3
-    /// A server is slow after this many consecutive checks of at least this duration.
-    private static let slowThreshold = (checks: 3, duration: Duration.milliseconds(100))
+    /// A server is slow after this many consecutive slow responses.
+    private static let slowThreshold = 3
 
     let probe: ServerProbe
     private let interval: Int
@@ -41,7 +46,7 @@ final class Prober: Sendable {
             if let error = results.error { return .unavailable(error) }
             guard results.hasPassed else { return nil }
             let isOverdue = results.isRunning && results.roundsSinceStart >= 2
-            return isOverdue || results.slowChecks >= Self.slowThreshold.checks ? .slow : .working
+            return isOverdue || results.slowResponses >= Self.slowThreshold ? .slow : .working
         }
     }
 
@@ -51,8 +56,8 @@ final class Prober: Sendable {
     /// The server's error, once the outage has lasted long enough for a handover.
     var lastingProblem: String? { results.withLock { $0.failedRounds >= Self.failureThreshold ? $0.error : nil } }
 
-    /// The server's latest response time; zero during an outage.
-    var delay: Duration { results.withLock { $0.error == nil ? $0.delay : .zero } }
+    /// The server's latest response time; `nil` before the first measurement.
+    var delay: Duration? { results.withLock(\.delay) }
 
     /// Whether a check is in progress.
     var isRunning: Bool { results.withLock(\.isRunning) }
@@ -60,7 +65,9 @@ final class Prober: Sendable {
     /// Counts a round, and starts a check if one is due. It does not wait for the check.
     func round() {
         let responses = probe.responses()
+        let delay = probe.delay?()
         let isDue = results.withLock { results in
+            if let delay { results.record(delay) }
             let isSilent = results.isRunning && responses == results.responses
             results.responses = responses
             results.roundsSinceStart += 1
@@ -82,13 +89,11 @@ final class Prober: Sendable {
         let start = ContinuousClock.now
         var problem: String?
         do { try await probe.check() } catch { problem = (error as? DependencyUnavailable)?.reason ?? "\(error)" }
-        let delay = problem == nil ? .now - start + probe.delay() : .zero
         results.withLock { results in
             results.isRunning = false
             results.error = problem
             results.hasPassed = problem == nil
-            results.delay = delay
-            results.slowChecks = delay >= Self.slowThreshold.duration ? results.slowChecks + 1 : 0
+            if probe.delay == nil { results.record(problem == nil ? .now - start : .zero) }
             if problem == nil { results.failedRounds = 0 }
         }
     }

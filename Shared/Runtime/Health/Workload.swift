@@ -9,6 +9,7 @@ final class Workload: Sendable {
         var lastEnd: ContinuousClock.Instant?
         var handledCount = 0
         var isWithdrawn = false
+        var requeuedGeneration = Int.min
         var failure: (error: String, until: ContinuousClock.Instant)?
         /// The latest period in which messages were set aside repeatedly.
         var setAside: ClosedRange<ContinuousClock.Instant>?
@@ -30,6 +31,17 @@ final class Workload: Sendable {
         state.withLock { state in
             state.batches.removeAll { $0.deliveries[0] === batch[0] }
             state.lastEnd = .now
+        }
+    }
+
+    /// Records that the broker has requeued the messages up to this ``Delivery/generation``.
+    func recordRequeue(upTo generation: Int) { state.withLock { $0.requeuedGeneration = generation } }
+
+    /// Whether a message belongs to a batch that is still in progress, although the broker has requeued its messages.
+    func isRequeued(_ delivery: Delivery) -> Bool {
+        state.withLock { state in
+            delivery.generation <= state.requeuedGeneration
+                && state.batches.contains { $0.deliveries[0].generation == delivery.generation }
         }
     }
 

@@ -11,7 +11,10 @@ extension BrokerAccess: StoreBroker {
         return publisher.monitor.isOpen && (holdsLease || replier.monitors.allSatisfy(\.isOpen))
     }
 
-    package var slownessGrade: Int { health.slowness.grade }
+    package var slownessGrade: Int? {
+        let slowness = health.slowness
+        return slowness.isMeasured ? slowness.grade : nil
+    }
 
     package func conclude(_ dispositions: [(Delivery, Disposition)], from source: String)
         async throws(CancellationError)

@@ -14,7 +14,7 @@ final class InboxBroker: StoreBroker {
 
     let id: String
     let canConclude = true
-    let slownessGrade = 0
+    let slownessGrade: Int?
     private let isPublishing: Bool
     private let consumers: Int?
     private let pause: @Sendable (Int) async -> Void
@@ -31,10 +31,11 @@ final class InboxBroker: StoreBroker {
     ///   - consumers: the number of consumers of each queue; nil simulates a backlog.
     ///   - pause: runs before each transaction, and receives the transaction's number, starting at 1.
     init(
-        id: String = MessageID.random(), isPublishing: Bool = true, consumers: Int? = 1,
+        id: String = MessageID.random(), isPublishing: Bool = true, consumers: Int? = 1, slownessGrade: Int? = 0,
         pause: @escaping @Sendable (Int) async -> Void = { _ in }
     ) {
         self.id = id
+        self.slownessGrade = slownessGrade
         self.pause = pause
         self.isPublishing = isPublishing
         self.consumers = consumers

@@ -19,6 +19,40 @@ struct PoolTests {
             loginWait: .hang, connectSeconds: 60)
     }
 
+    @Test("The fastest response is not that of a statement that has waited in the server")
+    func fastestResponse() async throws {
+        let pool = pool(size: 1)
+        try await pool.with { _ = try await $0.query("SELECT 1") }
+        let quick = try #require(pool.takeFastestResponse())
+        #expect(quick > .zero && pool.takeFastestResponse() == nil)
+        try await pool.with { try await $0.execute(script: "SELECT pg_sleep(0.2)") }
+        #expect(try #require(pool.takeFastestResponse()) >= .milliseconds(200))
+        let quickStatement = try await pool.with { connection in
+            try await connection.execute(script: "SELECT pg_sleep(0.2)")
+            let duration = try await ContinuousClock().measure { try await connection.execute(script: "SELECT 1") }
+            try await connection.execute(script: "SELECT pg_sleep(0.2)")
+            return duration
+        }
+        #expect(try #require(pool.takeFastestResponse()) <= quickStatement)
+    }
+
+    @Test("An abandoned transaction is rolled back at its next statement")
+    func abandoned() async throws {
+        let pool = pool(size: 1)
+        let record = Record()
+        let error = await #expect(throws: PostgresError.self) {
+            try await Abandonment.$isAbandoned.withValue({ record.state.withLock(\.now) > 0 }) {
+                try await pool.transaction { connection throws(PostgresError) in
+                    _ = try connection.query("CREATE TEMPORARY TABLE abandoned ()")
+                    record.state.withLock { $0.now = 1 }
+                }
+            }
+        }
+        #expect(error?.isUnavailable == true)
+        let rows = try await pool.with { try await $0.query("SELECT 1 WHERE to_regclass('abandoned') IS NULL") }
+        #expect(rows.count == 1)
+    }
+
     @Test("The pool reuses its connections and never exceeds its size")
     func limit() async throws {
         let pool = pool(size: 3)

@@ -34,6 +34,22 @@ import Testing
         #expect(Set(record([90, 70, 80, 95, 60, 105, 101], times: 20)) == [2])
     }
 
+    @Test("a distant replica is reported only while its delays reach 100 ms")
+    mutating func distant() {
+        record([55, 55, 55, 300, 300, 300])
+        #expect(slowness.reportedDelay == .milliseconds(300))
+        record([55], times: 3)
+        #expect(slowness.reportedDelay == nil)
+    }
+
+    @Test("a grade is compared with other replicas only after five measurements")
+    mutating func unmeasured() {
+        record([1], times: 4)
+        #expect(!slowness.isMeasured)
+        record([1])
+        #expect(slowness.isMeasured)
+    }
+
     @Test("a replica that is slow again as soon as it works stays behind healthy replicas for two minutes")
     mutating func relapse() {
         record([500, 500, 500, 2, 2, 2, 2, 2, 500, 500, 500, 2, 2, 2, 2])

@@ -27,7 +27,9 @@ struct SlownessWatch: Sendable {
         // start of a period.
         let due = ContinuousClock.now + .milliseconds(Int.random(in: 900..<1_100))
         guard (try? await Task.sleep(until: due, clock: .continuous)) != nil else { return }
-        var delay = ContinuousClock.now - due + health.serverDelay
+        defer { if health.grade != previousGrade { updateConsumers() } }
+        guard let serverDelay = health.serverDelay else { return }
+        var delay = ContinuousClock.now - due + serverDelay
         let before = health.slowness
         let isWorking = broker.consumers.contains(where: \.workload.isActive)
         if isWorking || before.isSuspect || before.count.isMultiple(of: Self.idleInterval) {
@@ -36,7 +38,6 @@ struct SlownessWatch: Sendable {
         if before.grade > 0, before.count.isMultiple(of: Slowness.window) { delay += throttling() }
         health.recordDelay(delay)
         log(health.slowness, previously: before)
-        if health.grade != previousGrade { updateConsumers() }
     }
 
     /// Zero without a connection, because an outage is reported separately.

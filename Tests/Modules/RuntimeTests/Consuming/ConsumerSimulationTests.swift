@@ -115,6 +115,7 @@ private final class ChannelSimulation {
                     acknowledged += 1
                 }
             case .closeChannel, .reconnect: close()
+            case .republishWaiting: Issue.record("only a handover republishes messages")
             }
         }
     }

@@ -12,12 +12,12 @@ import Testing
         return consumer
     }
 
-    private func adapt(_ consumer: TestConsumer, after seconds: Int = 0, finished: Int = 0, withheld: Int = 0)
+    private func adapt(_ consumer: TestConsumer, after seconds: Int = 0, finished: Int = 0)
         -> TestConsumer.Actions
     {
         consumer.now += .seconds(seconds)
         return consumer.machine.adaptPriority(
-            finished: Array(consumer.unhandled.prefix(finished)), withheld: withheld, at: consumer.now)
+            finished: Array(consumer.unhandled.prefix(finished)), at: consumer.now)
     }
 
     @Test("subscribes again with a lower priority, and later with its own priority")
@@ -32,27 +32,59 @@ import Testing
         }
     }
 
-    @Test("finishes the messages that the workers have, and requeues only later messages")
+    @Test("closes its channel as soon as it holds no unhandled message, and withholds nothing until then")
     func busy() {
         let consumer = started(grade: 2)
         consumer.deliver(3)
-        #expect(adapt(consumer).isEmpty)
-        #expect(
-            consumer.machine.withholdsAcks(at: consumer.now) && !consumer.machine.withholdsDeliveries(at: consumer.now))
-        consumer.deliver(2)
-        #expect(adapt(consumer, after: 2, finished: 2, withheld: 2).isEmpty)
-        #expect(consumer.machine.withholdsDeliveries(at: consumer.now))
-        #expect(adapt(consumer, finished: 3, withheld: 2) == [.closeChannel])
+        #expect(adapt(consumer, finished: 2).isEmpty)
+        #expect(!consumer.machine.withholdsAcks(at: consumer.now) && !consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(adapt(consumer, finished: 3) == [.closeChannel])
     }
 
-    @Test("continues to work while a batch is stuck")
+    @Test("gives unfinished messages back after a second, and lets the faster replica take them first")
     func stuck() {
         let consumer = started(grade: 2)
         consumer.deliver()
-        #expect(adapt(consumer).isEmpty && adapt(consumer, after: 16).isEmpty)
-        #expect(
-            !consumer.machine.withholdsAcks(at: consumer.now) && !consumer.machine.withholdsDeliveries(at: consumer.now)
-        )
+        #expect(adapt(consumer).isEmpty && adapt(consumer, after: 1).isEmpty)
+        #expect(consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(consumer.machine.handOver(consumers: 2, at: consumer.now) == [.closeChannel])
+        consumer.close()
+        #expect(consumer.start().isEmpty && !consumer.machine.isIdle)
+        consumer.now += .seconds(2)
+        #expect(consumer.start() == [.openChannel, .subscribe(prefetch: 32, priority: lowered)])
+    }
+
+    @Test("keeps working while it is alone, and gives its messages to a replica that comes later")
+    func alone() {
+        let consumer = started(grade: 4)
+        consumer.deliver()
+        #expect(adapt(consumer).isEmpty && adapt(consumer, after: 1).isEmpty)
+        #expect(consumer.machine.handOver(consumers: 1, at: consumer.now).isEmpty)
+        #expect(!consumer.machine.withholdsAcks(at: consumer.now) && !consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(adapt(consumer, after: 3).isEmpty && consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(consumer.machine.handOver(consumers: 2, at: consumer.now) == [.closeChannel])
+    }
+
+    @Test("finishes the mails in flight on its channel, and publishes the waiting mails again")
+    func mails() {
+        let consumer = started(TestConsumer(batchLimit: 1, prefetch: 8), grade: 2)
+        consumer.deliver(3)
+        #expect(adapt(consumer).isEmpty && adapt(consumer, after: 1).isEmpty)
+        let actions = consumer.machine.handOver(consumers: 2, at: consumer.now)
+        #expect(actions == [.cancel, .subscribe(prefetch: 8, priority: lowered), .republishWaiting])
+        #expect(adapt(consumer, after: 60).isEmpty && !consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(consumer.handleAll() == [.acknowledge(tag: 3, multiple: true)])
+    }
+
+    @Test("gives nothing back when it has become faster")
+    func faster() {
+        let consumer = TestConsumer()
+        consumer.machine.grade = 2
+        consumer.start()
+        consumer.deliver()
+        consumer.machine.grade = 0
+        #expect(adapt(consumer).isEmpty && adapt(consumer, after: 60).isEmpty)
+        #expect(!consumer.machine.isHandoverDue(at: consumer.now))
     }
 
     @Test("keeps its queries, and always takes its share of the health queries")
@@ -73,5 +105,7 @@ import Testing
         consumer.machine.yieldLease(at: consumer.now)
         #expect(adapt(consumer).isEmpty)
         #expect(adapt(consumer, finished: 1) == [.closeChannel])
+        #expect(adapt(consumer, after: 1).isEmpty && consumer.machine.isHandoverDue(at: consumer.now))
+        #expect(consumer.machine.handOver(consumers: 1, at: consumer.now) == [.closeChannel])
     }
 }
