@@ -47,9 +47,14 @@ struct BookingIntake: AsyncParsableCommand {
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
                 health = try await HealthCheck(database: database).read()
             }
+            let admission = Admission(database: database, service: service)
             return ServicePlan(
                 handlers.subscriptions + [health],
-                prepare: handlers.migrate, probe: database.probe,
+                prepare: {
+                    if !service.isChild { try await admission.requireSharedDatabase() }
+                    try await handlers.migrate()
+                },
+                probe: database.probe,
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
                     return handlers.jobs(broker, databaseURL: url, settings: service.settings)

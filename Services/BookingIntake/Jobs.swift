@@ -8,6 +8,7 @@ extension Handlers {
         let checkpoints = CheckpointPublisher(database: database, interval: .seconds(settings.fastRetry ? 1 : 10))
         let monitor = InboxMonitor(inbox: inbox)
         let registry = ConsumerRegistry(inbox: inbox)
+        let foreignConsumers = ForeignConsumers(database: database)
         // There are two executors, so that one can use the database while the other waits for the broker.
         var second = executor
         second.takesSuspects = false
@@ -25,6 +26,9 @@ extension Handlers {
                 return .after(delay)
             },
             BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.runOnce(broker) },
+            BackgroundJob("foreign consumers", every: ForeignConsumers.interval) {
+                broker.health.warn(ServiceHealth.Problem.sharedDatabase, try await foreignConsumers.check(broker))
+            },
             BackgroundJob("heartbeat", every: .seconds(1), work: database.runHeartbeat),
             BackgroundJob("refused events", every: .seconds(1)) {
                 try await RefusedEvents(database: database).runOnce(broker.offer)

@@ -41,7 +41,7 @@ extension HealthChecks {
     var warningFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
             let all = (replies.byService[reporter] ?? []).flatMap { $0.warnings ?? [] }
-                .filter { $0.part != ServiceHealth.Problem.brokerData }
+                .filter { ![ServiceHealth.Problem.brokerData, ServiceHealth.Problem.sharedDatabase].contains($0.part) }
             return all.indices.filter { all.firstIndex(of: all[$0]) == $0 }.map { all[$0] }.map { warning in
                 let service = reporter.rawValue
                 let text = localized(

@@ -7,6 +7,8 @@ extension HealthChecks {
 
     /// booking-intake knows what period is missing, but only if it was running during the loss.
     private var databaseLoss: Finding? {
+        // Replicas with different databases look like one database that keeps going back in time.
+        if differentDatabases != nil { return nil }
         let all = replies.byService.values.joined()
         let text: String
         if let loss = all.compactMap(\.loss).first {

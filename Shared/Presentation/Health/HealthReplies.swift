@@ -30,7 +30,9 @@ package struct HealthReplies: Sendable {
     /// How many times a transient problem is checked again, at intervals of one second.
     static let maxRechecks = 5
     /// The codes of the findings that may be transient.
-    static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
+    static let transientProblems = [
+        "no_consumer", "queue_unknown", "booking_waits", "command_waits", "databases_differ",
+    ]
     /// The maximum number of replicas that are queried for each service.
     static let maxReplicas = 32
 
