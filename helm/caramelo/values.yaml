@@ -36,6 +36,8 @@ defaults:
     requests: {cpu: 50m, memory: 64Mi}
     limits: {memory: 256Mi}
   # Environment variables (`SERVICE --help` lists them). Those with passwords come from Secrets, see below.
+  # A switch can be true or false. Quote a text that YAML would read as a number or a Boolean, such as "+34911234567".
+  # Kubernetes expands $(NAME) in a value, and reduces $$ to $.
   env:
     LOG_FORMAT: json
   # A service needs 8 s at most.

@@ -18,7 +18,7 @@ REPORT_TIME_ZONE: {{ quote . }}
   {{- with $values.loyaltyPointAmount }}{{ $_ := set $airline "LOYALTY_POINT_AMOUNT" (int64 . | toString) }}{{ end }}
 {{- end }}
 {{- range $variable, $value := $airline }}
-  {{- if and (hasKey $env $variable) (ne (get $env $variable | toString) $value) }}
+  {{- if and (hasKey $env $variable) (ne (get $env $variable) $value) }}
     {{- fail (printf "env of %s: %s is %v, but the chart's values make it %s. Set the variable to null" $.name $variable (get $env $variable) $value) }}
   {{- end }}
 {{- end }}

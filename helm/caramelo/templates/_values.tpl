@@ -22,6 +22,7 @@ removed with null. .Values.renewed gets the paths of the values whose default ha
   {{- range $name, $default := $today }}
     {{- if not (hasKey $.Values $name) }}{{ $_ := set $.Values $name (deepCopy $default) }}{{ end }}
   {{- end }}
+  {{- range values .Values.services | concat (list .Values.defaults) }}{{ include "caramelo.envAsText" (.env | default dict) }}{{ end }}
 {{- end }}
 {{- end }}
 
@@ -52,5 +53,20 @@ So are the autoscaler's bounds, since a user's choice can't be told from an equa
 {{- range $name, $value := . }}
   {{- if kindIs "invalid" $value }}{{ $_ := unset $ $name }}
   {{- else if kindIs "map" $value }}{{ include "caramelo.dropNulls" $value }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Replaces each value of an `env` with the text that the services expect. Helm reads the numbers of a values file as
+floating-point numbers, and would print 1500000 as 1.5e+06. The services' switches are 1 or 0, but OpenTelemetry's switch is
+true or false. values.schema.json refuses the values whose meaning is uncertain.
+*/}}
+{{- define "caramelo.envAsText" -}}
+{{- $switches := list "FAST_RETRY" "MAIL_TEST_BOOKINGS" "PUBLISH_BOOKING_CHANGED" "REQUIRE_FLIGHT" "SAMPLE_DESTINATIONS" }}
+{{- range $variable, $value := . }}
+  {{- $text := kindIs "string" $value | ternary (toString $value) (toJson $value) }}
+  {{- if has $variable $switches }}{{ $text = dig $text $text (dict "true" "1" "false" "0") }}
+  {{- else if eq $variable "OTEL_SDK_DISABLED" }}{{ $text = dig $text $text (dict "1" "true" "0" "false") }}{{ end }}
+  {{- $_ := set $ $variable $text }}
 {{- end }}
 {{- end }}

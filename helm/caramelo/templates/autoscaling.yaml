@@ -34,7 +34,7 @@ spec:
         excludeUnacknowledged: "false"
         queueName: {{ . }}
         mode: QueueLength
-        value: {{ $service.autoscaling.messagesPerReplica | quote }}
+        value: {{ $service.autoscaling.messagesPerReplica | int64 | quote }}
     {{- end }}
     {{- if include "caramelo.scalesByInbox" (dict "root" $ "name" $name) }}
     # Every replica reports the whole inbox. KEDA's postgresql scaler is not used: while it can't connect, KEDA
@@ -44,7 +44,7 @@ spec:
         url: http://{{ $full }}.{{ $.Release.Namespace }}.svc:8080/metrics
         format: prometheus
         valueLocation: caramelo_inbox_ready_subjects
-        targetValue: {{ $service.autoscaling.messagesPerReplica | quote }}
+        targetValue: {{ $service.autoscaling.messagesPerReplica | int64 | quote }}
     # Searches wait inside the replicas. These share them equally, so any replica's number is the number per replica.
     - type: metrics-api
       metricType: Value
@@ -52,7 +52,7 @@ spec:
         url: http://{{ $full }}.{{ $.Release.Namespace }}.svc:8080/metrics
         format: prometheus
         valueLocation: caramelo_read_ahead_queries
-        targetValue: {{ $service.autoscaling.messagesPerReplica | quote }}
+        targetValue: {{ $service.autoscaling.messagesPerReplica | int64 | quote }}
 ---
 apiVersion: v1
 kind: Service

@@ -185,7 +185,7 @@ spec:
         {{- with $values.storageClassName }}
         storageClassName: {{ . }}
         {{- end }}
-        resources: {requests: {storage: {{ $values.storage }}}}
+        resources: {requests: {storage: {{ toJson $values.storage }}}}
 {{- end }}
 {{- end }}
 {{- if or .Values.rabbitmq.bundled .Values.postgresql.bundled .Values.redis.bundled }}

@@ -43,7 +43,7 @@ spec:
       serviceAccountName: {{ $full }}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: {{ $service.terminationGracePeriodSeconds }}
+      terminationGracePeriodSeconds: {{ toJson $service.terminationGracePeriodSeconds }}
       securityContext: {{- include "caramelo.podSecurity" 10001 | nindent 8 }}
       {{- with $.Values.imagePullSecrets }}
       imagePullSecrets:
@@ -102,7 +102,7 @@ spec:
             {{- $env = merge $env (include "caramelo.tracingEnv" $ | fromYaml) }}
             {{- end }}
             {{- range $variable, $value := $env }}
-            - {name: {{ $variable }}, value: {{ $value | quote }}}
+            - {name: {{ quote $variable }}, value: {{ $value | quote }}}
             {{- end }}
             {{- include "caramelo.amqpEnv" (dict "root" $ "user" $name) | nindent 12 }}
             {{- $pages := include "caramelo.pages" $ | fromYaml }}
