@@ -12,6 +12,7 @@ declare -rA PACKAGES_OF=(
     [chaos]="faketime iproute2 iptables $POWER_CUTS"
     [integration]="$MAIL faketime pgbouncer prometheus python3-venv"
     [contract]="$PYTEST python3-jsonschema"
+    [shells]="$PYTEST zsh"
     [pika]="$PYTEST python3-pika"
     [alerts]="$PYTEST $MAIL prometheus python3-pika"
     [browser]='chromium python3-websocket'

@@ -19,6 +19,7 @@ restore_dump() { eval "$(block_of "$backups_page" Restore 1)"; }
 restores_by_manual() {
     local dumped former end=$((SECONDS + 300))
     eval "$1"
+    eval "$(block_of "$backups_page" 'Choose your installation' 4)"
     "$2" && eval "$(block_of "$backups_page" Dump 1)" && dumped=$(bookings_in bookings) && mv bookings.dump good.dump || return
     if restore_dump; then echo "a missing dump was restored" && return 1; fi
     # The cut is at the zlib header of the last table, because a dump can end with a needless copy of its contents list.

@@ -52,6 +52,7 @@ struct OperatorShell {
             pg_dump() { "$SERVERS" postgres "$SHARED" pg_dump "$@"; }
             pg_restore() { "$SERVERS" postgres "$SHARED" pg_restore "$@"; }
             pg() { "${@:1:$#-1}" -d "$DATABASE_URL"; }
+            check_client() { :; }
             stop_intake() { :; }
             start_intake() { :; }
 

@@ -1,0 +1,126 @@
+"""Pastes the dump and both restores of docs/operating/backups.md into a shell, with a real PostgreSQL."""
+
+import os
+import shlex
+
+import pytest
+
+from harness import ROOT, Servers, psql
+from harness.servers import SCRIPT
+
+from .shell import SHELLS, blocks, paste
+
+pytestmark = pytest.mark.long
+
+PAGE = "docs/operating/backups.md"
+(DUMP,) = blocks(PAGE, "Dump")
+RESTORES = dict(zip(("second database", "single database"), blocks(PAGE, "Restore"), strict=True))
+ADMINISTRATORS_OBJECTS = """
+    CREATE EXTENSION pg_stat_statements;
+    CREATE PUBLICATION everything FOR ALL TABLES;
+    ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO reader;
+    ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT SELECT ON TABLES TO reader;
+    GRANT SELECT ON bookings TO reader;"""
+STATE = """
+    SELECT count(*), count(*) FILTER (WHERE passenger_name = 'Later'), to_regclass('later'),
+        has_table_privilege('reader', 'bookings', 'SELECT'), (SELECT count(*) FROM pg_extension),
+        (SELECT count(*) FROM pg_publication), (SELECT count(*) FROM pg_default_acl),
+        (SELECT string_agg(DISTINCT tableowner, ' ') FROM pg_tables WHERE schemaname = 'public')
+    FROM bookings"""
+each_restore = pytest.mark.parametrize("restore", RESTORES.values(), ids=RESTORES)
+
+
+class Operator:
+    """The operator of an own server, who has a dump that is older than the database."""
+
+    def __init__(self, servers, folder):
+        self.folder, self.port = folder, servers.env["DATABASE_URL"].rpartition(":")[2].partition("/")[0]
+        self.url = f"postgres://caramelo@127.0.0.1:{self.port}/bookings"
+        self.variables = {
+            **{name: value for name, value in os.environ.items() if name.startswith("CARAMELO_") or name == "PATH"},
+            "PGHOST": "127.0.0.1", "PGPORT": self.port, "PGUSER": "postgres", "DATABASE_URL": self.url, "owner": "caramelo"}
+        tool = shlex.join([str(SCRIPT), "postgres", str(servers.folder)])
+        self.definitions = blocks(PAGE, "Choose your installation")[-1] + f"""
+            pg() {{ "$@"; }}
+            pg_dump() {{ {tool} pg_dump "$@"; }}
+            pg_restore() {{ {tool} pg_restore "$@"; }}
+            stop_intake() {{ echo stop >>steps; }}
+            start_intake() {{ echo start >>steps; }}\n"""
+        self.administer("postgres", "DROP DATABASE IF EXISTS bookings; CREATE DATABASE bookings OWNER caramelo")
+        psql(self.url, (ROOT / "Tests/Checks/Releases/1.2/postgres.sql").read_text(encoding="utf-8"))
+        self.administer("bookings", ADMINISTRATORS_OBJECTS)
+        self.paste(DUMP)
+        self.dumped = self.state()
+        psql(self.url, "UPDATE bookings SET passenger_name = 'Later'; CREATE TABLE later (id serial PRIMARY KEY)")
+        self.current = self.state()
+
+    def administer(self, database, script):
+        return psql(f"postgres://postgres@127.0.0.1:{self.port}/{database}", script)
+
+    def state(self):
+        return psql(self.url, STATE)
+
+    def paste(self, commands, shell="bash"):
+        """Returns how booking-intake was stopped and started."""
+        (self.folder / "steps").write_text("")
+        self.errors = paste(shell, self.definitions + commands, self.folder, self.variables).stderr
+        print(self.errors)
+        return (self.folder / "steps").read_text().split()
+
+
+@pytest.fixture(scope="module")
+def postgres(scratch):
+    with Servers.started(scratch, "restore", only="postgres") as servers:
+        psql(servers.env["DATABASE_URL"], "CREATE USER caramelo; CREATE USER reader")
+        yield servers
+
+
+@pytest.fixture
+def operator(postgres, tmp_path):
+    operator = Operator(postgres, tmp_path)
+    yield operator
+    operator.administer("postgres", r"SELECT 'DROP DATABASE ' || datname FROM pg_database WHERE datname ~ '^bookings_' \gexec")
+
+
+@each_restore
+@pytest.mark.parametrize("shell", SHELLS)
+def test_database_with_the_administrators_objects_is_restored(operator, restore, shell):
+    assert operator.paste(restore, shell) == ["stop", "start"]
+    assert operator.state() == operator.dumped != operator.current
+
+
+def test_missing_database_is_restored(operator):
+    operator.administer("postgres", "DROP DATABASE bookings")
+    assert operator.paste(RESTORES["second database"]) == ["stop", "start"]
+    assert operator.state() == operator.dumped
+
+
+@each_restore
+def test_bad_dumps_change_nothing(operator, restore):
+    path = operator.folder / "bookings.dump"
+    good = path.read_bytes()
+    operator.paste("pg_dump -Fc postgres > bookings.dump\n")
+    # The cut is at the zlib header of the last table.
+    for bad in path.read_bytes(), b"", good[:good.rindex(b"x\x9c")], None:
+        path.unlink() if bad is None else path.write_bytes(bad)
+        assert operator.paste(restore) == []
+        assert operator.state() == operator.current
+
+
+def test_tables_that_booking_intake_cannot_read_are_refused(operator):
+    operator.variables["owner"] = "stranger"
+    operator.administer("postgres", "CREATE USER stranger")
+    assert operator.paste(RESTORES["second database"]) == []
+    assert operator.state() == operator.current
+
+
+def test_client_of_another_version_is_named(operator):
+    dump = (operator.folder / "bookings.dump").read_bytes()
+    for program in "pg_dump", "pg_restore":
+        operator.definitions += f"{program}() {{ echo '{program} (PostgreSQL) 99.1'; }}\n"
+    major = int(psql(operator.url, "SHOW server_version_num")) // 10000
+    for commands in DUMP, *RESTORES.values():
+        assert operator.paste(commands) == []
+        assert f"of PostgreSQL {major}." in operator.errors
+    assert (operator.folder / "bookings.dump").read_bytes() == dump
+    assert operator.state() == operator.current
