@@ -49,6 +49,7 @@ declare_ci_tier() {
     part ci examples release examples,contract "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
     part ci examples debug modules,manual "The manual's Swift code and the library's DocC catalogues" python_tests Library
+    part ci examples none shells,manual "The manual's shell commands in Bash and zsh" python_tests Manual
     part ci releases release examples,manual "The commands, library and stored data of every release" \
         python_tests Releases
     part ci chart none chart,manual "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
@@ -68,6 +69,7 @@ declare_release_tier() {
         with CARAMELO_SERVERS_RELEASE=bookworm python_tests Broker
     part release pages release browser,pika "The web pages in a browser" python_tests Page
     part release releases release examples "The examples of every release" long_python_tests Releases
+    part release examples none shells "The manual's restores, with good and bad dumps" long_python_tests Manual
     part release faults release - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
         kill,kill-all,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
     # Long enough to cut off booking-intake in both ways, and stats in one.
