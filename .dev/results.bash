@@ -8,6 +8,8 @@ readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/te
 readonly passed_parts=$local/passed-parts
 readonly LEFT_OUT='^(skipped|unsupported): '
 tested_commit=''
+# A line for each part that has run, and the total of their seconds.
+part_durations=() parts_seconds=0
 
 # Prints the current commit, or nothing if the files differ from it.
 clean_commit() {
@@ -64,7 +66,12 @@ run_part() {
         grep -aE 'Test run with |^Valid: |^=+ [0-9]+ passed' "$log" | sed -E 's/^=+ | =+$//g; s/^/  /' || true
     fi
     empty_folder "$CARAMELO_TEST_FOLDER"
+    part_durations+=("$(duration_line $((SECONDS - start)) "$name")")
+    parts_seconds=$((parts_seconds + SECONDS - start))
 }
+
+# duration_line SECONDS TEXT
+duration_line() { printf '%4d:%02d  %s\n' $(($1 / 60)) $(($1 % 60)) "$2"; }
 
 logged() {
     if [[ -n $verbose ]]; then "${@:2}" 2>&1 | tee "$1"; else with_progress count_tests "$@"; fi
@@ -92,6 +99,9 @@ sum_up() {
     fi
     if [[ -s $failures ]]; then verdict="The tests failed" status=1; fi
     if ((status)); then colour=$red; fi
+    if ((${#part_durations[@]})); then say "${part_durations[@]}"; fi
+    duration_line "$parts_seconds" "all parts"
+    duration_line $((SECONDS - parts_seconds)) "setup and builds"
     cat "$failures"
     sort -u "$skips"
     step "$colour$verdict$plain: ${names[*]}"
