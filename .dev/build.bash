@@ -31,6 +31,16 @@ with_huge_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=6
 # The scripts rely on the folders of the native build system, which is not the default from Swift 6.4 on.
 swiftpm() { with_huge_pages swift "$1" --build-system native "${@:2}"; }
 
+# Runs the build $@, and repeats it once if SwiftPM itself dies of SIGSEGV, as it occasionally does while it plans a
+# build (swiftlang/swift issue 87033). After a compile error or a crash of the compiler, SwiftPM exits with status 1.
+repeating_after_crash() {
+    local status=0
+    "$@" || status=$?
+    ((status == 128 + 11)) || return "$status"
+    step "Swift's package manager has crashed with signal 11, which is a fault of the toolchain; repeating the build"
+    "$@"
+}
+
 # Installs Debian's packages, including the packages $@. Before the first build it fetches Swift's at the same time:
 # each uses only one CPU.
 setup_and_fetch() {
@@ -59,7 +69,7 @@ compile() {
         choose_compilation_mode
         set -- swiftpm build "$@" "${DEBUG_FLAGS[@]}" "${QUICKLY[@]}"
     fi
-    if with_progress build_progress "$log" "$@"; then
+    if repeating_after_crash with_progress build_progress "$log" "$@"; then
         grep -F ': warning: ' "$log" | grep -F -e "$root/Services/" -e "$root/Shared/" -e "$root/Tests/" | sort -u | head || true
         return
     fi

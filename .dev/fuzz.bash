@@ -5,7 +5,7 @@ test_fuzzed() {
     local program=$root/.build/fuzz/debug/caramelo-fuzz readers=("$@") reader status=0
     # Not `compile`, whose mode of compilation belongs to the usual build folder. `--sanitize` selects libFuzzer's main
     # function. A second `--sanitize` would replace the first, so the compiler gets both sanitizers in one flag.
-    CARAMELO_TARGETS=fuzz swiftpm build --scratch-path "$root/.build/fuzz" --product caramelo-fuzz \
+    CARAMELO_TARGETS=fuzz repeating_after_crash swiftpm build --scratch-path "$root/.build/fuzz" --product caramelo-fuzz \
         --sanitize fuzzer -Xswiftc -sanitize=fuzzer,address -Xswiftc -use-ld=lld --disable-index-store \
         "${QUICKLY[@]}" || return
     if (($# == 0)); then mapfile -t readers < <("$program"); fi

@@ -1,6 +1,7 @@
 """How `./dev test` selects parts, sums up and resumes, in a copy whose parts only print."""
 
 import json
+import re
 import subprocess
 
 import pytest
@@ -74,6 +75,35 @@ def test_output_of_a_passing_part_is_only_in_the_log(dev_test, checkout):
     assert "a detail" not in dev_test("")[1]
     assert "a detail" in (checkout / ".local/test-logs/quick.log").read_text()
     assert "a detail" in dev_test("--verbose")[1]
+
+
+def test_summary_has_the_duration_of_each_part_apart_from_the_builds(dev_test, checkout):
+    (checkout / ".dev/tiers.bash").write_text("""
+        prepare_parts() { SECONDS=$((SECONDS + 6000)); }
+        declare_parts() { part edit quick none - First sleep 1; part edit quick none - Second sleep 1; }
+    """)
+    lines = re.findall(r"^ +(\d+):(\d\d)  (.*)$", dev_test("")[1], re.M)
+    seconds = {name: 60 * int(minutes) + int(rest) for minutes, rest, name in lines}
+    assert seconds["quick: First"] >= 1 and seconds["quick: Second"] >= 1
+    assert seconds["all parts"] == seconds["quick: First"] + seconds["quick: Second"] < 6000 <= seconds["setup and builds"]
+
+
+@pytest.mark.parametrize("ends, status, builds", [
+    (["kill -SEGV $$", "exit 0"], 0, 2),
+    (["kill -SEGV $$", "kill -SEGV $$", "exit 0"], 1, 2),
+    (["echo 'error: compile command failed due to signal 11'; exit 1", "exit 0"], 1, 1),
+])
+def test_only_a_crash_of_the_package_manager_repeats_the_build(dev_test, checkout, ends, status, builds):
+    script = checkout / "Shared/Packaging/compile"
+    script.parent.mkdir()
+    cases = " ".join(f"{number}) {end} ;;" for number, end in enumerate(ends, 1))
+    script.write_text(f"#!/bin/sh\necho build >>runs.log\ncase $(wc -l <runs.log) in {cases} esac\n")
+    script.chmod(0o755)
+    (checkout / ".dev/tiers.bash").write_text(
+        "prepare_parts() { compile -c release; }; declare_parts() { part edit quick none - Passing true; }")
+    actual_status, output, runs = dev_test("")
+    assert (actual_status, runs.count("build")) == (status, builds), output
+    assert ("repeating the build" in output) == (builds == 2)
 
 
 def test_programs_are_release_builds_unless_debug_is_given(dev_test):
