@@ -1,5 +1,7 @@
+import CarameloContract
+
 /// The reason why a server has refused a connection or an operation. RabbitMQ uses the same reply codes for different
-/// reasons, so the reason is inferred from the text of the error.
+/// reasons, so the reason is inferred from the server's own words, which an error quotes.
 package enum RefusalReason {
     /// A limit of connections, channels or queues.
     case limit
@@ -11,13 +13,18 @@ package enum RefusalReason {
     case permission
     case other
 
+    /// How RabbitMQ, Redis, PostgreSQL and PgBouncer report a limit.
+    private static let limits = [
+        "is reached", "has reached the", "clients reached", "SQLSTATE 53300", "(max_", ReleasedText.connectionLimit,
+    ]
+
     package init(of error: String) {
         self =
-            if ["is reached", "has reached", "clients reached"].contains(where: error.contains) {
+            if Self.limits.contains(where: error.contains) {
                 .limit
             } else if error.contains("Login was refused") {
                 .login
-            } else if error.contains("NOT_ALLOWED"), error.contains("logging in") {
+            } else if ["NOT_ALLOWED - vhost", "NOT_ALLOWED - access to vhost"].contains(where: error.contains) {
                 .virtualHost
             } else if error.contains("refused for user") {
                 .permission

@@ -137,7 +137,7 @@ struct LetterImport: Sendable {
         } catch let refusal as CommandReply {
             let isInvalid = refusal.code == .invalidRequest
             let reason = (isInvalid ? "still not valid: " : "") + (refusal.detail ?? "the edit was refused")
-            changes.recordSkipped(ErrorSignature.of(reason), example: id)
+            changes.recordSkipped(ErrorSignature.of(reason), example: id, isInvalid: isInvalid)
         }
     }
 }

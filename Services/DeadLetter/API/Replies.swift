@@ -71,9 +71,15 @@ struct BulkEditResult: Codable, Sendable {
         var letters: Int
         /// The id of one of these letters.
         let example: String
+        /// True if edited bodies were invalid, and otherwise nil.
+        var isInvalid: Bool?
+
+        /// Whether `anyway` would save some of these letters.
+        var needsAnyway: Bool { isInvalid ?? reason.hasPrefix(ReleasedText.invalidEdit) }
 
         private enum CodingKeys: String, CodingKey {
             case reason = "why"
+            case isInvalid = "invalid"
             case letters, example
         }
     }
@@ -103,13 +109,15 @@ struct BulkEditResult: Codable, Sendable {
     private static let maxReasons = 20
 
     /// Counts skipped letters.
-    mutating func recordSkipped(_ reason: String, _ letters: Int = 1, example: String) {
+    mutating func recordSkipped(_ reason: String, _ letters: Int = 1, example: String, isInvalid: Bool = false) {
         let isNew = !skipped.contains { $0.reason == reason }
         let reason = isNew && skipped.count >= Self.maxReasons ? "for other reasons" : reason
         if let known = skipped.firstIndex(where: { $0.reason == reason }) {
             skipped[known].letters += letters
+            if isInvalid { skipped[known].isInvalid = true }
         } else {
-            skipped.append(Skipped(reason: reason, letters: letters, example: example))
+            skipped.append(
+                Skipped(reason: reason, letters: letters, example: example, isInvalid: isInvalid ? true : nil))
         }
     }
 
@@ -118,7 +126,9 @@ struct BulkEditResult: Codable, Sendable {
         letters += more.letters
         valid += more.valid
         unchanged += more.unchanged
-        for entry in more.skipped { recordSkipped(entry.reason, entry.letters, example: entry.example) }
+        for entry in more.skipped {
+            recordSkipped(entry.reason, entry.letters, example: entry.example, isInvalid: entry.needsAnyway)
+        }
         examples += more.examples
         next = more.next
     }

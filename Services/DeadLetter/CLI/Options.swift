@@ -154,7 +154,7 @@ func writeSkipped(_ letters: [BulkEditResult.Skipped], anyway: Bool) {
         let text = "✘ \(count(skipped.letters)) skipped, such as \(skipped.example): \(skipped.reason)"
         Output.error.line(Output.error.styled(text.printable, .red))
     }
-    if !anyway, letters.contains(where: { $0.reason.hasPrefix("still not valid") }) {
+    if !anyway, letters.contains(where: \.needsAnyway) {
         Output.error.line("Invalid bodies are not saved; use --anyway to save them.")
     }
 }

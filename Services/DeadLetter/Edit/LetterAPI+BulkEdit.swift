@@ -68,7 +68,7 @@ extension LetterAPI {
                 let edit = Author(id: StoreState.edit(letter.id, of: id), by: author.by, reason: author.reason)
                 edits.append(.action(.edit, edit, [FailureHeader.letter: .text(name)], body: new))
             } catch {
-                changes.recordSkipped(ErrorSignature.of("\(error)"), example: name)
+                changes.recordSkipped(ErrorSignature.of("\(error)"), example: name, isInvalid: error is StillInvalid)
             }
         }
         for (edit, outcome) in zip(edits, try await log.append(edits)) where outcome.refusal != nil {

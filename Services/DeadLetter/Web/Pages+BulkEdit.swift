@@ -108,7 +108,7 @@ extension Pages {
                 for field in context.form.fields where Self.steps.contains(field.name) {
                     hidden(field.name, field.value)
                 }
-                if anyway || plan.skipped.contains(where: { $0.reason.hasPrefix("still not valid") }) {
+                if anyway || plan.skipped.contains(where: \.needsAnyway) {
                     checkbox("Also change letters that would be invalid", "anyway", isChecked: anyway)
                 }
                 reasonField(context.form["why"])
