@@ -19,8 +19,11 @@ struct Broker: ParsableArguments {
     /// The URL that `--url -` reads from standard input. It is cached, because a subcommand may connect several times.
     private static let urlFromInput = BrokerAddresses.url(ofOption: "-")
 
+    /// The publisher of the bookings that are sold without `--publisher`.
+    static let ownName = "bookings"
+
     /// The `app_id` of published messages.
-    var name: String { publisher ?? "bookings" }
+    var name: String { publisher ?? Self.ownName }
 
     var timeout: Duration { options.limit }
 
@@ -28,7 +31,7 @@ struct Broker: ParsableArguments {
     func connected(_ work: (BookingClient) async throws(ClientError) -> ExitCode) async throws {
         var options = options
         if options.url == "-" { options.url = Self.urlFromInput }
-        try await options.connected(as: "bookings", publisher: publisher, hint: "Are the services running?") {
+        try await options.connected(as: Self.ownName, publisher: publisher, hint: "Are the services running?") {
             client throws(ClientError) in
             guard try await otherLogin(of: client) == nil else {
                 Output.error.line("Nothing was sent: omit --publisher, or use that publisher's login.")

@@ -139,7 +139,7 @@ extension Flights {
             let output = Output.standard
             let id = set.flightID
             let terms = set.terms(after: before)
-            output.line("Flight \(id.printable) \(terms.route.printable) has \(NumberFormat.count(set.seats)) seats.")
+            output.line("Flight \(id.printable) \(terms.route.printable) has \(set.seats.counted("seat")).")
             var facts = Table([.text(""), .text("")])
             facts.add(["Departure", .init(airports.origin.inWords(set.departsAt), .bold)])
             var former = before?.terms ?? terms

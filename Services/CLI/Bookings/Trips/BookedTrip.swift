@@ -22,7 +22,10 @@ struct BookedTrip: Sendable {
 
     /// A suffix such as `, sold by shop-7`. It is shown because the publisher has taken the payment, and usually makes
     /// the refund.
-    var soldBy: String { bookings.compactMap(\.outcome?.publisher).first.map { ", sold by \($0.printable)" } ?? "" }
+    var soldBy: String {
+        guard let publisher = bookings.compactMap(\.outcome?.publisher).first else { return "" }
+        return publisher == Broker.ownName ? ", sold on the command line" : ", sold by \(publisher.printable)"
+    }
 }
 
 extension BookingSummary {

@@ -33,7 +33,7 @@ struct TripView {
 
     private var totals: HTML {
         tag("dl", ["class": "facts"]) {
-            fact(context.localized("Sold by", "Vendido por"), outcomes.compactMap(\.publisher).first)
+            fact(context.localized("Sales channel", "Canal de venta"), outcomes.compactMap(\.publisher).first)
             fact(context.localized("Trip total", "Total del viaje"), total(of: .confirmed))
             if outcomes.contains(where: { $0.displayStatus == .cancelled }) {
                 fact(context.localized("Cancelled", "Cancelado"), total(of: .cancelled))

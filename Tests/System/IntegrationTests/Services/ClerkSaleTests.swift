@@ -53,7 +53,7 @@ struct ClerkSaleTests {
             #expect(asked.contains(/(?s)400,000.*\[y\/N\]/), "\(asked)")
             #expect(try await system.command("\(sale) --expected-total 200000", status: 1).contains("400,000"))
             #expect(try await system.bookings("true") == 0)
-            #expect(try await system.command("\(sale) --expected-total 400000").contains("sold by bookings"))
+            #expect(try await system.command("\(sale) --expected-total 400000").contains("sold on the command line"))
             #expect(try await system.bookings("promised_total = 10000000") == 4)
         }
     }
