@@ -18,9 +18,13 @@ final class LockIsolation: Sendable {
     private static let maxRemembered = 10_000
 
     private let logger: Logger
-    private let lockedKeys = Locked<Set<String>>([])
+    /// When each key last met a lock.
+    private let lockedKeys = Locked<[String: ContinuousClock.Instant]>([:])
 
     init(logger: Logger) { self.logger = logger }
+
+    /// The keys of the messages that still wait for a lock. Such a message is tried again at least every 3 s.
+    var waitingKeys: [String] { lockedKeys.withLock { $0 }.filter { .now - $0.value < .seconds(10) }.keys.sorted() }
 
     /// Handles a batch, except for the messages that need a locked row.
     /// - Parameters:
@@ -39,7 +43,7 @@ final class LockIsolation: Sendable {
             do { return try await handle(batch, Self.usualWait) } catch is LockTimeout { othersWait = Self.shortWait }
         }
         let indicesByKey = Dictionary(grouping: batch.indices) { key(batch[$0]) }
-        let suspects = lockedKeys.withLock { locked in indicesByKey.keys.filter(locked.contains) }
+        let suspects = lockedKeys.withLock { locked in indicesByKey.keys.filter { locked[$0] != nil } }
         var attempts = suspects.map { (keys: [$0], wait: Self.shortWait) }
         let others = Set(indicesByKey.keys).subtracting(suspects)
         if !others.isEmpty { attempts.append((Array(others), othersWait)) }
@@ -50,7 +54,7 @@ final class LockIsolation: Sendable {
                 for (index, result) in zip(part, try await handle(part.map { batch[$0] }, wait)) {
                     results[index] = result
                 }
-                if wait == Self.shortWait { lockedKeys.withLock { $0.subtract(keys) } }
+                if wait == Self.shortWait { lockedKeys.withLock { for key in keys { $0[key] = nil } } }
             } catch is LockTimeout where keys.count == 1 {
                 remember(keys[0])
             } catch is LockTimeout {
@@ -63,8 +67,8 @@ final class LockIsolation: Sendable {
 
     private func remember(_ key: String) {
         let isNew = lockedKeys.withLock { locked in
-            if locked.count >= Self.maxRemembered { locked = [] }
-            return locked.insert(key).inserted
+            if locked.count >= Self.maxRemembered { locked = [:] }
+            return locked.updateValue(.now, forKey: key) == nil
         }
         if isNew { logger.warning("set aside until a lock is released", metadata: ["subject": "\(key)"]) }
     }

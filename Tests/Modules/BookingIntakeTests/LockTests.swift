@@ -44,10 +44,13 @@ struct LockTests {
                 #expect(try await intake.executeBatch {}.count == 2)
                 #expect(try await intake.seatsTaken("A") == 2)
                 #expect(try await intake.seatsTaken("B") == 0)
+                #expect(
+                    await intake.handlers.inbox.database.lockedSubjects() == ["flight A", "booking \(requests[0].id)"])
             }
             try await intake.ageInbox()
             #expect(try await intake.inboxReplies() == [.done])
             #expect(try await intake.seatsTaken("A") == 1)
+            #expect(await intake.handlers.inbox.database.lockedSubjects() == nil)
         }
     }
 
