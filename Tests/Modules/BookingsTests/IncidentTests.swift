@@ -53,23 +53,6 @@ struct IncidentTests {
         #expect(system.incidents == ["pricing: a replica is slow: recovered after 10 s"])
     }
 
-    @Test(
-        "Slowness belongs to a failure of the server only if the failure follows soon",
-        arguments: [
-            (6, ["PostgreSQL failed: recovered after 16 s"]),
-            (40, ["booking-intake: a replica is slow: lasted 40 s", "PostgreSQL failed: recovered after 10 s"]),
-        ])
-    mutating func slowBeforeOutage(seconds: Int, incidents: [String]) {
-        system.replicas[.bookingIntake]?[0].delay = 1_000
-        system.watch(seconds: seconds)
-        system.isDatabaseDown = true
-        system.watch(seconds: 10)
-        system.isDatabaseDown = false
-        system.replicas[.bookingIntake]?[0].delay = nil
-        system.watch(seconds: 2)
-        #expect(system.incidents == incidents)
-    }
-
     @Test("A restart during an outage does not end the outage")
     mutating func restartInOutage() {
         system.isDatabaseDown = true

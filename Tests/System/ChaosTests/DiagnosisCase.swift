@@ -53,8 +53,9 @@ struct DiagnosisCase: Sendable {
             fault($0, .server("postgres"), "PostgreSQL")
         }
         + [.redisKilled, .redisRestarted].map { fault($0, .server("redis"), "Redis") } + [
-            fault(.postgresLocked, .server("postgres"), for: 20, "PostgreSQL"),
-            fault(.standbyAbsent, .server("standby"), for: 40, "PostgreSQL"),
+            // Blocked statements can slow the busiest replica down before its probe fails.
+            fault(.postgresLocked, .server("postgres"), for: 20, "PostgreSQL", optional: ["booking-intake"]),
+            fault(.standbyAbsent, .server("standby"), for: 40, "PostgreSQL", optional: ["booking-intake"]),
             fault(.powerCut, .server("all"), "RabbitMQ", optional: ["PostgreSQL", "Redis"]),
         ]
 

@@ -17,8 +17,6 @@ extension Incident {
         let age = new.begins - begins
         if new.kind.isSymptom { return !isLoss || ends != nil || age < Self.relevance }
         if kind.isSymptom { return age < Self.relevance }
-        // A server that blocks its clients slows the busiest replica down before any probe fails.
-        if case .replicaSlow = kind, case .serverFailed = new.kind { return age < Self.relevance }
         guard kind.isReplicaFault, new.kind.isReplicaFault else { return new.kind == kind }
         // While a lost replica is missing, a later fault concerns another replica.
         return !isLoss || ends != nil || new.before == before || age < Self.simultaneity
