@@ -10,6 +10,7 @@ final class HealthMonitor: Sendable {
         /// The moment from which the history's times count.
         let start = Timestamp.now
         var history = HealthHistory()
+        fileprivate let origin = ContinuousClock.now
         fileprivate var lastView = ContinuousClock.now
     }
 
@@ -18,12 +19,15 @@ final class HealthMonitor: Sendable {
     /// Sampling stops this long after the last view, which is longer than the refresh interval without JavaScript.
     private static let idleTimeout = Duration.seconds(10)
 
+    /// An older sample is not shown. Samples are skipped while this process is suspended or starved.
+    private static let maxSampleAge = Duration.seconds(5)
+
     private let client: BookingClient
     private let watch = Locked<Watch?>(nil)
 
     init(_ client: BookingClient) { self.client = client }
 
-    /// Returns the current watch, which has at least one sample. Starts a watch if there is none.
+    /// Returns the current watch, which has a recent sample. Starts a watch if there is none.
     func view() async throws -> Watch {
         while true {
             let (current, isNew) = watch.withLock { watch in
@@ -32,8 +36,10 @@ final class HealthMonitor: Sendable {
                 defer { watch = current }
                 return (current, watch == nil)
             }
-            if isNew { Task { await HealthSampler(client, since: current.lastView).run(report: record) } }
-            if current.history.latest != nil { return current }
+            if isNew { Task { await HealthSampler(client, since: current.origin).run(report: record) } }
+            if let latest = current.history.latest, .now - current.origin < .seconds(latest.time) + Self.maxSampleAge {
+                return current
+            }
             try await Task.sleep(for: .milliseconds(100))
         }
     }

@@ -31,7 +31,7 @@ extension Pages {
                     picture.incidentList
                 }
                 tag("div", ["class": isCurrent ? "system" : "system outdated"]) { picture.html }
-                ReplicaList(replicas: view.report.replicas, context: context).html
+                ReplicaList(report: view.report, context: context).html
                 view.waiting
             }
         }
@@ -70,16 +70,16 @@ private struct HealthView {
     }
 
     @HTMLBuilder var findings: HTML {
-        tag("p", ["class": report.status == .ok ? "good" : "alert"]) {
-            (report.status == .ok ? "✓ " : "✕ ") + report.summary(in: context.language)
-        }
+        let (style, symbol) = report.isAllWell ? ("good", "✓") : report.status == .ok ? ("note", "▲") : ("alert", "✕")
+        tag("p", ["class": style]) { "\(symbol) \(report.summary(in: context.language))" }
         for finding in report.findings {
             tag("p") {
                 tag("strong", ["class": finding.level == .problem ? "bad" : nil]) {
                     finding.level == .problem
                         ? context.localized("Problem: ", "Problema: ") : context.localized("Note: ", "Nota: ")
                 }
-                "\(finding.text)."
+                // A quoted error of a server may already end with a full stop.
+                finding.text + (finding.text.hasSuffix(".") ? "" : ".")
                 tag("br", [:])
                 tag("strong") { context.localized("What to do: ", "Qué hacer: ") }
                 withCode("\(finding.fix).")

@@ -5,18 +5,20 @@ import CarameloWebPages
 
 /// Renders the health page's list of replicas, grouped by service.
 struct ReplicaList {
-    let replicas: [HealthReport.Replica]
+    let report: HealthReport
     let context: RequestContext
 
     var html: HTML {
-        let services = replicas.map(\.service).reduce(into: [String]()) { if $0.last != $1 { $0.append($1) } }
-        return tag("section") {
+        tag("section") {
             tag("h2") { context.localized("Replicas", "Réplicas") }
             tag("div", ["class": "replicas"]) {
-                for service in services {
+                for (service, replicas) in report.replicasByService {
                     tag("div") {
                         tag("h3") { service }
-                        tag("ul") { for replica in replicas where replica.service == service { item(replica) } }
+                        tag("ul") {
+                            for replica in replicas { item(replica) }
+                            if replicas.isEmpty { tag("li") { badge(.silent) } }
+                        }
                     }
                 }
             }
@@ -24,22 +26,28 @@ struct ReplicaList {
     }
 
     private func item(_ replica: HealthReport.Replica) -> HTML {
-        let (tone, symbol) =
-            switch replica.state {
-            case .ok: ("working", "✓")
-            case .failing, .silent: ("broken", "✕")
-            case .stopping: ("idle", "–")
-            default: ("degraded", "▲")
-            }
-        return tag("li") {
+        tag("li") {
             tag("span") {
                 "\(replica.host ?? "?") "
                 tag("small") {
-                    "\(replica.shortID) · \(replica.version) · "
-                    context.localized("up \(replica.age)", "activa hace \(replica.age)")
+                    "\(replica.shortID) · \(replica.version)"
+                    if replica.uptime != nil {
+                        context.localized(" · up \(replica.age)", " · activa hace \(replica.age)")
+                    }
                 }
             }
-            tag("span", ["class": "state \(tone)"]) { "\(symbol) \(replica.state.name(in: context.language))" }
+            badge(replica.state)
         }
+    }
+
+    private func badge(_ state: HealthReport.State) -> HTML {
+        let (tone, symbol) =
+            switch state {
+            case .ok: ("working", "✓")
+            case .failing, .silent, .lost: ("broken", "✕")
+            case .stopping, .replaced: ("idle", "–")
+            default: ("degraded", "▲")
+            }
+        return tag("span", ["class": "state \(tone)"]) { "\(symbol) \(state.name(in: context.language))" }
     }
 }

@@ -37,6 +37,21 @@ extension HealthChecks {
             "compare la configuración y la red con las de las otras réplicas, o revierta el despliegue")
     }
 
+    /// A clause that names what a lock in PostgreSQL holds up, and the advice; nil if no work waits for a lock.
+    var lock: (clause: String, fix: String)? {
+        let all = replies.started(.bookingIntake).flatMap { $0.locked ?? [] }
+        if all.isEmpty { return nil }
+        let names = all.indices.filter { all.firstIndex(of: all[$0]) == $0 }.map { all[$0] }.joined(separator: ", ")
+        let query =
+            "`SELECT pid, application_name, state, xact_start FROM pg_stat_activity ORDER BY xact_start LIMIT 5`"
+        let fix = localized(
+            "find the oldest transaction with \(query). End it in its program, or with "
+                + "`SELECT pg_terminate_backend(PID)`; the work then resumes automatically",
+            "busque la transacción más antigua con \(query). Termínela en su programa, o con "
+                + "`SELECT pg_terminate_backend(PID)`; luego el trabajo continúa solo")
+        return (localized("; a lock in PostgreSQL holds up ", "; un bloqueo en PostgreSQL detiene ") + names, fix)
+    }
+
     /// Notes about replicas that work with a restriction, such as too few connections.
     var warningFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in

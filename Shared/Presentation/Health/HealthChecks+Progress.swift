@@ -9,10 +9,7 @@ extension HealthChecks {
             replies.started(reporter).flatMap { health in
                 // A replica without its server has left these queues to the other replicas.
                 let withdrawn = health.serverError == nil ? [] : health.problems?.map(\.part) ?? []
-                // notifier 0.6 reports failures of single mails as stalls, although their recipients are the cause.
-                return (health.stalls ?? []).filter {
-                    !withdrawn.contains($0.queue) && (reporter != .notifier || $0.seconds != nil)
-                }
+                return (health.stalls ?? []).filter { !withdrawn.contains($0.queue) }
             }
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
@@ -39,7 +36,10 @@ extension HealthChecks {
             let fix =
                 hasError
                 ? localized("fix the error that \(service) reports", "corrija el error que informa \(service)") : advice
-            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: fix, fault: fault)
+            let lock = service == HealthReporter.bookingIntake.rawValue && !hasError ? lock : nil
+            return Finding(
+                level: .problem, code: "no_progress", service: service, text: text + (lock?.clause ?? ""),
+                fix: lock?.fix ?? fix, fault: fault)
         }
         let text = localized(
             "messages of \(stall.queue) fail repeatedly: \(error)",

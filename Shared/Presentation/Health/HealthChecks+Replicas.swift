@@ -6,32 +6,41 @@ extension HealthChecks {
     /// This many losses within a minute are reported, although the replicas have been replaced.
     private static let minCrashes = 3
 
-    /// The service's replicas, oldest first.
+    /// The service's connected replicas, oldest first.
     func replicas(of reporter: HealthReporter) -> [HealthReport.Replica] {
-        let all =
-            (replies.byService[reporter] ?? []).map { ($0, false) }
-            + (replies.silent[reporter] ?? []).map { ($0, true) }
-        return all.sorted { $0.0.replica?.uptime ?? 0 > $1.0.replica?.uptime ?? 0 }.map { health, isSilent in
-            let (state, detail) = isSilent ? (.silent, nil) : state(of: health, reporter)
-            return HealthReport.Replica(
-                service: reporter.rawValue, id: health.replica?.id, host: health.replica?.host, version: health.version,
-                uptime: health.replica.map { $0.uptime / 1_000 }, state: state, detail: detail)
+        let replying = (replies.byService[reporter] ?? []).sorted { $0.uptime > $1.uptime }.map { health in
+            let (state, detail) = state(of: health, reporter)
+            return HealthReport.Replica(health, uptime: health.replica?.uptime, state, detail: detail)
         }
+        return replying + (replies.silent[reporter] ?? []).map { HealthReport.Replica($0, .silent) }
+    }
+
+    /// The service's replicas that have ended without announcing a shutdown.
+    func lostReplicas(of reporter: HealthReporter) -> [HealthReport.Replica] {
+        (replies.lost[reporter] ?? []).map { HealthReport.Replica($0, .lost) }
+            + (replies.replaced[reporter] ?? []).map { HealthReport.Replica($0, .replaced) }
     }
 
     private func state(of health: ServiceHealth, _ reporter: HealthReporter) -> (HealthReport.State, String?) {
         if health.replica?.isStopping == true { return (.stopping, nil) }
         if health.isStarting { return (.starting, health.serverError ?? health.replica?.startupError) }
         if let error = health.serverError { return (.failing, "\(reporter.server(in: formatter.language)): \(error)") }
-        if let problem = health.problems?.first { return (.failing, "\(problem.part): \(problem.error)") }
+        if let problem = unexplainedProblem(of: health) ?? health.problems?.first {
+            return (.failing, "\(problem.part): \(problem.error)")
+        }
         guard let delay = health.replica?.delay.map(formatter.count) else { return (.ok, nil) }
         return (.slow, localized("delays of up to \(delay) ms", "demoras de hasta \(delay) ms"))
+    }
+
+    /// The first problem that no missing queue or exchange explains. A part that uses either ends with its name.
+    private func unexplainedProblem(of health: ServiceHealth) -> ServiceHealth.Problem? {
+        health.problems?.first { problem in !missing.contains { problem.part.hasSuffix(" " + $0) } }
     }
 
     /// A failing service has a single finding, because the states of its replicas are consequences.
     var replicaFindings: [Finding] {
         HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
-            [failing, silent, starting, slow, crashing].compactMap { $0(reporter) }
+            [failing, silent, starting, slow, lost, crashing].compactMap { $0(reporter) }
         }
     }
 
@@ -50,9 +59,9 @@ extension HealthChecks {
 
     private func failing(_ reporter: HealthReporter) -> Finding? {
         guard let (subject, details, areAll) = describe(reporter, where: { $0.state == .failing }) else { return nil }
-        // An error about a missing queue already has a finding.
-        if missing.contains(where: details.contains), details.contains("is missing") { return nil }
         let hasServerError = replies.started(reporter).contains { $0.serverError != nil }
+        // A missing queue or exchange already has a finding.
+        if !hasServerError, replies.started(reporter).compactMap(unexplainedProblem).isEmpty { return nil }
         let step = HealthStep.allCases.first { $0.reporter == reporter && self.step($0).state.isProblem }
         return Finding(
             level: .problem, code: "not_ready", service: reporter.rawValue,
@@ -105,14 +114,37 @@ extension HealthChecks {
             fault: areAll ? nil : .replicaSlow(reporter))
     }
 
+    /// A required service without any replica has a problem instead.
+    private func lost(_ reporter: HealthReporter) -> Finding? {
+        let hosts = (replies.lost[reporter] ?? []).map { $0.replica?.host ?? "?" }
+        guard !hosts.isEmpty, replies.byService[reporter] != nil || reporter == .assistant else { return nil }
+        let (service, names) = (reporter.rawValue, hosts.joined(separator: ", "))
+        let text = localized(
+            "\(service) has lost \(NumberFormat.count(hosts.count, "replica")) without replacement (\(names))",
+            "\(service) perdió \(NumberFormat.count(hosts.count, "réplica")) sin reemplazo (\(names))")
+        return Finding(level: .note, code: "replica_lost", service: service, text: text, fix: crashAdvice)
+    }
+
     private func crashing(_ reporter: HealthReporter) -> Finding? {
         guard let count = replies.losses[reporter], count >= Self.minCrashes else { return nil }
         let service = reporter.rawValue
         let text = localized(
             "\(service) has lost \(count) replicas within a minute", "\(service) perdió \(count) réplicas en un minuto")
-        let fix = localized(
+        return Finding(level: .note, code: "replica_crashes", service: service, text: text, fix: crashAdvice)
+    }
+
+    private var crashAdvice: String {
+        localized(
             "read the logs of the ended processes, and check the memory limit",
             "lea los registros de los procesos terminados y revise el límite de memoria")
-        return Finding(level: .note, code: "replica_crashes", service: service, text: text, fix: fix)
+    }
+}
+
+extension HealthReport.Replica {
+    /// - Parameter uptime: in milliseconds; nil unless the reply is current.
+    fileprivate init(_ health: ServiceHealth, uptime: Int? = nil, _ state: HealthReport.State, detail: String? = nil) {
+        self.init(
+            service: health.service, id: health.replica?.id, host: health.replica?.host, version: health.version,
+            uptime: uptime.map { $0 / 1_000 }, state: state, detail: detail)
     }
 }

@@ -42,8 +42,13 @@ extension HealthChecks {
         return (before.count ?? 0) - (now.count ?? .max) >= 100
     }
 
-    private var backlogAdvice: String {
-        localized("none: the backlog is being processed", "nada: lo acumulado se está procesando")
+    /// - Parameter fix: the advice for work that makes no progress, unless a lock explains the wait.
+    private func overdue(_ code: String, _ level: Finding.Level, _ text: String, _ fix: String) -> Finding {
+        if level == .note {
+            let fix = localized("none: the backlog is being processed", "nada: lo acumulado se está procesando")
+            return Finding(level: level, code: code, service: nil, text: text, fix: fix)
+        }
+        return Finding(level: level, code: code, service: nil, text: text + (lock?.clause ?? ""), fix: lock?.fix ?? fix)
     }
 
     private var overdueBooking: Finding? {
@@ -53,9 +58,7 @@ extension HealthChecks {
             "the oldest pending booking has waited for \(age)", "la reserva pendiente más antigua espera hace \(age)")
         let isBlocked = [HealthStep.pricing, .confirmation].contains { step($0).state.isProblem }
         let fix =
-            if level == .note {
-                backlogAdvice
-            } else if isBlocked {
+            if isBlocked {
                 localized(
                     "fix pricing and confirmation; the booking then resumes automatically",
                     "resuelva primero precios y confirmación; luego continúa sola")
@@ -66,7 +69,7 @@ extension HealthChecks {
                     "`bookings status \(id)` dice qué espera. Si tiene un mensaje fallido, reenvíelo. "
                         + "Un mensaje perdido se envía de nuevo a los dos minutos")
             }
-        return Finding(level: level, code: "booking_waits", service: nil, text: text, fix: fix)
+        return overdue("booking_waits", level, text, fix)
     }
 
     private var levelOfCommands: Finding.Level? {
@@ -81,11 +84,10 @@ extension HealthChecks {
         let text = localized("the oldest command has waited for \(age)", "la orden más antigua espera hace \(age)")
         let fix = localized(
             "a command waits for its pending booking, or for a backlog of requests. "
-                + "If there is neither, search booking-intake's log for `message failed`, and PostgreSQL for locks",
+                + "If there is neither, search booking-intake's log for `set aside` and `message failed`",
             "una orden espera a su reserva pendiente o a las solicitudes acumuladas. "
-                + "Si no las hay, busque `message failed` en el registro de booking-intake y bloqueos en PostgreSQL")
-        return Finding(
-            level: level, code: "command_waits", service: nil, text: text, fix: level == .note ? backlogAdvice : fix)
+                + "Si no las hay, busque `set aside` y `message failed` en el registro de booking-intake")
+        return overdue("command_waits", level, text, fix)
     }
 
     /// This is only a note, because a publisher's typo is enough to cause a dead letter, and other work continues.

@@ -48,7 +48,7 @@ struct HealthChecks {
             best.map { $0.problem != nil ? .failing : $0.isSlow == true ? .slow : .ok } ?? .unknown
         return HealthReport.Server(
             name: reporter.server(in: formatter.language), service: reporter.rawValue, state: state,
-            detail: best?.problem ?? best?.note)
+            detail: best?.error ?? best?.note)
     }
 
     /// Whether no replica of a service can use its server, or none replies.
@@ -66,8 +66,7 @@ struct HealthChecks {
             }
     }
 
-    /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is
-    /// assessed by its queues instead.
+    /// Whether a service should have replied, but has not.
     func isUnresponsive(_ reporter: HealthReporter) -> Bool {
         guard replies.byService[reporter] == nil, !replies.awaited.contains(reporter),
             !missing.contains(QueueName.health(of: reporter))

@@ -15,6 +15,12 @@ package struct HealthReplies: Sendable {
     var silent: [HealthReporter: [ServiceHealth]] = [:]
     /// The services in which an unknown replica receives queries without replying.
     var unanswered: Set<HealthReporter> = []
+    /// The last reply of each replica that was lost and has not been replaced.
+    var lost: [HealthReporter: [ServiceHealth]] = [:]
+    /// The last replies of the latest replicas that were lost and have been replaced.
+    var replaced: [HealthReporter: [ServiceHealth]] = [:]
+    /// Whether the history has an incident that has not ended.
+    var hasLastingFault = false
     /// The number of each service's replicas that were lost in the last minute.
     var losses: [HealthReporter: Int] = [:]
     /// The codes of the problems that may be transient and have not lasted long enough to be reported.
@@ -78,8 +84,10 @@ package struct HealthReplies: Sendable {
     /// The replies of a service's replicas that have started.
     func started(_ reporter: HealthReporter) -> [ServiceHealth] { byService[reporter]?.filter { !$0.isStarting } ?? [] }
 
-    /// A reply that has the counts of the service's waiting work, which are the same for all replicas.
-    func backlogs(of reporter: HealthReporter) -> ServiceHealth? { byService[reporter]?.first(where: \.hasBacklogs) }
+    /// The newest reply that has the counts of the service's waiting work, which are the same for all replicas.
+    func backlogs(of reporter: HealthReporter) -> ServiceHealth? {
+        byService[reporter]?.filter(\.hasBacklogs).max { $0.at < $1.at }
+    }
 
     /// Whether a replica consumes the service's health queue.
     func isListening(_ reporter: HealthReporter) -> Bool {
@@ -99,7 +107,8 @@ package struct HealthReplies: Sendable {
         unanswered.subtract(reporters)
         for (reporter, task) in tasks {
             switch await task.value {
-            case .success(let health): latest[reporter, default: [:]][health.replicaID] = health
+            case .success(let health):
+                latest[reporter, default: [:]].merge([health.replicaID: health]) { $1.uptime < $0.uptime ? $0 : $1 }
             case .failure(let error):
                 if case .noAnswer = error { unanswered.insert(reporter) }
                 if byService[reporter] == nil { failures[reporter] = error }
@@ -133,8 +142,15 @@ package struct HealthReplies: Sendable {
 extension ServiceHealth {
     /// Empty for a replica of 1.2 that has not started, and for releases before 1.1.
     var replicaID: String { replica?.id ?? "" }
-    var isStarting: Bool { replica?.isStarting ?? (dependencies.first?.name == "startup") }
+    var isStarting: Bool { replica?.isStarting ?? (dependencies.first?.name == ReleasedText.startup) }
+    /// The replica's milliseconds since its start, which order its replies.
+    var uptime: Int { replica?.uptime ?? 0 }
     var hasBacklogs: Bool { commands != nil || pending != nil || letters != nil }
     /// The error of the replica's server.
-    var serverError: String? { dependencies.lazy.compactMap(\.problem).first }
+    var serverError: String? { dependencies.lazy.compactMap(\.error).first }
+}
+
+extension ServiceHealth.Dependency {
+    /// The problem without a leading label such as `Redis: `, because every text already names the server.
+    var error: String? { problem.map { String($0.trimmingPrefix(name + ": ")) } }
 }

@@ -3,20 +3,37 @@ import CarameloLanguages
 
 /// The texts that `bookings health` and the health page share.
 extension HealthReport {
+    /// The notes about work that is proceeding normally. Any other finding needs an operator's attention.
+    private static let routineNotes: Set = ["backlog", "booking_waits", "command_waits", "open_letters", "retries"]
+
+    /// Whether nothing needs attention. The status `ok` only says that no finding is a problem.
+    package var isAllWell: Bool {
+        status == .ok && !hasLastingFault && servers.allSatisfy { $0.state == .ok }
+            && findings.allSatisfy { Self.routineNotes.contains($0.code) }
+    }
+
     /// The overall status in one sentence.
     package var summary: LocalizedText {
         let problems = findings.count { $0.level == .problem }
         return switch status {
-        case .ok where findings.contains(where: { $0.code == "data_lost" }):
+        case .ok where isAllWell: LocalizedText("All is well.", "Todo está bien.")
+        case .ok where findings.contains(where: { ["data_lost", "broker_data_lost"].contains($0.code) }):
             LocalizedText("The services work, but data was lost.", "Los servicios funcionan, pero se perdieron datos.")
-        case .ok where findings.contains(where: { $0.code.hasPrefix("replica_") }):
+        case .ok:
             LocalizedText(
-                "The services work, but some replicas need attention.",
-                "Los servicios funcionan, pero hay réplicas que requieren atención.")
-        case .ok: LocalizedText("All is well.", "Todo está bien.")
+                "The services work, but something needs attention.",
+                "Los servicios funcionan, pero algo requiere atención.")
         case .problem where problems == 1: LocalizedText("There is 1 problem.", "Hay 1 problema.")
         case .problem: LocalizedText("There are \(problems) problems.", "Hay \(problems) problemas.")
         case .unreachable: LocalizedText("No service has replied.", "Ningún servicio ha respondido.")
+        }
+    }
+
+    /// The connected and lost replicas by service. A required service is listed even if no replica is known.
+    package var replicasByService: [(service: String, replicas: [Replica])] {
+        HealthReporter.allCases.compactMap { reporter in
+            let known = (replicas + lostReplicas).filter { $0.service == reporter.rawValue }
+            return known.isEmpty && reporter == .assistant ? nil : (reporter.rawValue, known)
         }
     }
 
@@ -45,6 +62,8 @@ extension HealthReport.State {
         case .starting: LocalizedText("starting", "arrancando")
         case .stopping: LocalizedText("stopping", "deteniéndose")
         case .silent: LocalizedText("no reply", "sin respuesta")
+        case .lost: LocalizedText("lost", "perdida")
+        case .replaced: LocalizedText("replaced", "reemplazada")
         }
     }
 }

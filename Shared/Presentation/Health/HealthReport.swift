@@ -27,6 +27,8 @@ package struct HealthReport: Encodable, Sendable {
         case unknown
         /// Only replicas have these states. A silent replica receives queries, but has stopped replying.
         case starting, stopping, silent
+        /// The states of the replicas in ``HealthReport/lostReplicas``.
+        case lost, replaced
 
         package var isProblem: Bool { self == .stopped || self == .failing }
     }
@@ -107,6 +109,13 @@ package struct HealthReport: Encodable, Sendable {
     package let versions: [String: String]
     /// Problems come before notes, and causes before their effects.
     package let findings: [Finding]
+    /// Only a watch knows of lost replicas. They are not encoded, because scripts count ``replicas`` as running.
+    let lostReplicas: [Replica]
+    let hasLastingFault: Bool
+
+    private enum CodingKeys: CodingKey {
+        case status, steps, servers, replicas, pending, commands, letters, quarantined, retries, versions, findings
+    }
 
     /// - Parameter language: the language of the findings and of the servers' names.
     package init(_ replies: HealthReplies, in language: Language) {
@@ -114,6 +123,8 @@ package struct HealthReport: Encodable, Sendable {
         steps = HealthStep.allCases.map(checks.step)
         servers = HealthReporter.allCases.filter(\.hasServer).map(checks.server)
         replicas = HealthReporter.allCases.flatMap(checks.replicas)
+        lostReplicas = HealthReporter.allCases.flatMap(checks.lostReplicas)
+        hasLastingFault = replies.hasLastingFault
         pending = checks.pending
         commands = checks.commands
         letters = checks.letters

@@ -30,12 +30,15 @@ def test_shows_a_killed_service_and_its_recovery(page, running):
     shows(page, ".incidents", "pricing gained a replica (1 → 2)")
     replicas(running, "pricing")[0].process.kill()
     shows(page, ".card.pricing", "replica lost")
-    page.assert_readable("health-degraded", "pricing lost a replica (2 → 1)")
+    page.assert_readable("health-degraded", "pricing lost a replica (2 → 1)", "needs attention", "✕ lost")
     replicas(running, "pricing")[0].process.kill()
     shows(page, ".card.pricing", "stopped")
     page.assert_readable("health-stopped", "pricing is not consuming", "not recovered")
+    assert page.run("document.querySelector('.replicas').innerText").count("✕ lost") == 2
     running.start("pricing")
-    page.assert_readable("health-recovered", "All is well", "recovered after")
+    second = running.start("pricing")
+    page.assert_readable("health-recovered", "All is well", "recovered after", "replaced")
+    second.stop()
 
 
 def test_shows_a_frozen_replica_in_spanish(page, running):

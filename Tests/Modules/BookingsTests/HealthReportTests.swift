@@ -162,8 +162,28 @@ private let cases: [Case] = [
     Case("requests fail", .problem, ["messages_fail booking-intake"], "no such column") {
         $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.requests, error: "no such column")]
     },
-    Case("one mail fails", .ok, []) {
-        $0.replies.byService[.notifier]?[0].stalls = [.init(QueueName.notifications, error: "greylisted")]
+    Case(
+        "a flight is locked", .problem, ["no_progress booking-intake", "command_waits"],
+        "20 s; a lock in PostgreSQL holds up flight CM201, booking b1 find the oldest transaction"
+    ) {
+        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.requests, seconds: 25)]
+        $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 20)
+        $0.replies.byService[.bookingIntake]?[0].due = Situation.waiting("7", seconds: 20)
+        $0.addReplica(of: .bookingIntake) { $0.locked = ["flight CM201", "booking b1"] }
+    },
+    Case("another replica has newer counts", .ok, []) {
+        $0.replies.byService[.bookingIntake]?[0].pending = Situation.waiting("b1", seconds: 30)
+        var newer = ServiceHealth(of: .bookingIntake, at: Situation.now.advanced(bySeconds: 1))
+        newer.pending = .init(count: 0, since: nil)
+        $0.replies.byService[.bookingIntake]?.append(newer)
+    },
+    Case("Redis is full", .problem, ["server_fails stats"], "can't use Redis: OOM") {
+        $0.replies.byService[.stats]?[0].dependencies = [.init("Redis", problem: "Redis: OOM command not allowed")]
+    },
+    Case("PostgreSQL has no connection left", .problem, ["server_fails booking-intake"], "raise the limit") {
+        $0.replies.byService[.bookingIntake]?[0].dependencies = [
+            .init("PostgreSQL", problem: "demasiados clientes (SQLSTATE 53300)")
+        ]
     },
     Case("PostgreSQL has too few connections", .ok, ["restricted booking-intake"], "raise the limit") {
         $0.replies.byService[.bookingIntake]?[0].warnings = [
@@ -193,10 +213,6 @@ private let cases: [Case] = [
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
     Case("pricing is frozen", .problem, ["no_reply pricing"]) { $0.silence(.pricing) },
-    Case("pricing 0.5 consumes no health queries", .ok, []) {
-        $0.replies.byService[.pricing] = nil
-        $0.set("pricing.health", consumers: 0)
-    },
     Case("the login has the permissions of 0.5", .ok, ["not_asked pricing"], "bookings broker setup") {
         $0.silence(.pricing, by: .refused("access to topic refused"))
     },
@@ -212,12 +228,23 @@ private let cases: [Case] = [
     Case("a work queue is missing", .problem, ["topology_missing"], "bookings broker setup") {
         $0.set(QueueName.accepted, messages: nil, consumers: nil)
         $0.replies.byService[.stats]?[0].missing = [QueueName.accepted]
+        $0.replies.byService[.pricing]?[0].problems = [.init("consume \(QueueName.accepted)", error: "any words")]
+    },
+    Case("an error accompanies a missing queue", .problem, ["topology_missing", "not_ready pricing"], "refused") {
+        $0.replies.byService[.pricing]?[0].missing = [QueueName.accepted]
+        $0.replies.byService[.pricing]?[0].problems = [
+            .init("consume \(QueueName.accepted)", error: "the queue '\(QueueName.accepted)' is missing"),
+            .init("publishing to bookings", error: "refused"),
+        ]
     },
     Case("unused queues are missing", .ok, ["topology_missing"], QueueName.questions) {
         $0.replies.byService[.stats]?[0].missing = [QueueName.questions, "pricing.health"]
     },
     Case("a restore has lost data", .ok, ["data_lost booking-intake"], "lost-data.md") {
         $0.replies.byService[.bookingIntake]?[0].loss = .init(from: Situation.now, to: Situation.now)
+    },
+    Case("the broker has returned empty", .ok, ["broker_data_lost dead-letter"], "broker-loss.md") {
+        $0.replies.byService[.deadLetter]?[0].warnings = [.init(ServiceHealth.Problem.brokerData, error: "empty")]
     },
     Case("one replica cannot use its server", .problem, ["not_ready notifier"], "notifier, 1 of 2 replicas (pod-2, ") {
         $0.addReplica(of: .notifier) { $0.dependencies = [.init("mail", problem: "refused")] }
@@ -267,7 +294,8 @@ private struct HealthReportTests {
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }
         #expect(found == example.findings)
-        let isWell = example.status == .ok && !found.contains { $0.hasPrefix("data_lost") || $0.hasPrefix("replica_") }
+        let concerns = ["data_lost", "replica_", "restricted", "listener_", "quarantine", "not_asked", "topology_"]
+        let isWell = example.status == .ok && !found.contains { concerns.contains(where: $0.contains) }
         #expect((report.summary(in: .english) == "All is well.") == isWell)
         let text = report.findings.map { "\($0.text) \($0.fix)" }.joined(separator: "\n")
         #expect(example.words.isEmpty || text.contains(example.words))
@@ -314,6 +342,14 @@ private struct HealthReportTests {
         #expect(report.servers.allSatisfy { $0.state == .ok } && !report.steps.contains(where: \.state.isProblem))
         #expect(!report.findings.contains { $0.fix.contains("wait") })
         #expect(report.replicas.filter { $0.service == "notifier" }.map(\.state) == [.failing, .ok])
+    }
+
+    @Test("does not call all well while a server is slow")
+    func slowServer() {
+        var situation = Situation()
+        situation.replies.byService[.stats]?[0].dependencies[0].isSlow = true
+        let report = HealthReport(situation.replies, in: .english)
+        #expect(report.status == .ok && !report.isAllWell)
     }
 
     @Test("counts holds as requests")

@@ -10,6 +10,8 @@ struct WatchedInstallation {
         let id: String
         let start: Double
         var isFrozen = false
+        /// Whether the replica's replies are held back until ``deliverLateReplies()``.
+        var isLate = false
         var isStopping = false
         var isStarting = false
         var delay: Int?
@@ -19,6 +21,8 @@ struct WatchedInstallation {
     var replicas: [HealthReporter: [Replica]] = [:]
     var isBrokerDown = false
     var isDatabaseDown = false
+    /// The bookings that each replica of booking-intake has confirmed stop growing at this time.
+    var lastConfirmation = Double.infinity
     /// A queue that no replica consumes.
     var unconsumedQueue: String?
     var missingQueue: String?
@@ -30,6 +34,7 @@ struct WatchedInstallation {
     private(set) var time = 0.0
     /// The queries that frozen replicas have received.
     private var unanswered: [(HealthReporter, askedAt: Double)] = []
+    private var late: [(HealthReporter, ServiceHealth, askedAt: Double)] = []
     private var recent = RecentReplies(at: 0)
 
     /// Watches two replicas of each required service.
@@ -54,6 +59,21 @@ struct WatchedInstallation {
         replicas[service]?.removeFirst()
     }
 
+    mutating func deliverLateReplies() {
+        for (service, health, askedAt) in late {
+            recent.record(.success(health), of: service, askedAt: askedAt, at: time)
+        }
+        late = []
+        if let sample = recent.sample(at: time) { history.add(sample) }
+    }
+
+    /// The hosts and states in the page's list of a service's replicas.
+    func listed(_ service: HealthReporter) -> [String]? {
+        report.replicasByService.first { $0.service == service.rawValue }?.replicas.map {
+            "\($0.host ?? "?"): \($0.state)"
+        }
+    }
+
     mutating func watch(seconds: Int) {
         for _ in 0..<seconds {
             var turns: [HealthReporter: Int] = [:]
@@ -68,6 +88,8 @@ struct WatchedInstallation {
                 turns[service, default: 0] += 1
                 if replica.isFrozen {
                     unanswered.append((service, time))
+                } else if replica.isLate {
+                    late.append((service, reply(of: replica, service, to: query), time))
                 } else {
                     recent.record(
                         .success(reply(of: replica, service, to: query)), of: service, askedAt: time, at: time + 0.1)
@@ -93,13 +115,14 @@ struct WatchedInstallation {
 
     var problems: [String] { report.findings.filter { $0.level == .problem }.map(\.code) }
 
-    func latest(_ measure: HealthHistory.Measure) -> Double? { history.values[measure]?.last ?? nil }
+    func latest(_ measure: HealthHistory.Measure) -> Double? { history.current(measure) }
 
     private func reply(of replica: Replica, _ service: HealthReporter, to query: HealthQuery) -> ServiceHealth {
         var health = ServiceHealth(of: service)
         let uptime = time - replica.start
         let handled = service == .pricing ? [QueueName.accepted: Int(uptime) * Self.pricingRate] : [:]
         health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled)
+        health.replica?.host = replica.id
         health.replica?.isStarting = replica.isStarting
         health.replica?.delay = replica.delay
         health.replica?.isStopping = replica.isStopping
@@ -107,7 +130,8 @@ struct WatchedInstallation {
         guard service.hasServer else { return health }
         health.missing = missingQueue.map { [$0] }
         if service == .bookingIntake {
-            health.replica?.confirmations = .init(count: 3 * Int(uptime), milliseconds: 120 * Int(uptime))
+            let seconds = Int(min(time, lastConfirmation) - replica.start)
+            health.replica?.confirmations = .init(count: 3 * seconds, milliseconds: 120 * seconds)
         }
         let problem = service == .bookingIntake && isDatabaseDown ? "it does not answer" : nil
         health.dependencies = [ServiceHealth.Dependency("server", problem: problem)]

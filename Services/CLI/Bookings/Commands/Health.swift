@@ -57,7 +57,8 @@ struct Health: AsyncParsableCommand {
             output.line("  fix: \(finding.fix.printable)")
         }
         if !report.findings.isEmpty { output.line() }
-        output.line(output.styled(report.summary(in: .english), report.status == .ok ? .green : .red))
+        let style: Style = report.isAllWell ? .green : report.status == .ok ? .yellow : .red
+        output.line(output.styled(report.summary(in: .english), style))
     }
 
     private func steps(_ report: HealthReport) -> Table {
@@ -85,11 +86,14 @@ struct Health: AsyncParsableCommand {
         var table = Table([
             .text("REPLICA OF"), .text("HOST"), .text("ID"), .text("VERSION"), .number("UPTIME"), .text("STATE"),
         ])
-        for replica in report.replicas {
-            table.add([
-                .init(replica.service), .init(replica.host?.printable ?? "?"), .init(replica.shortID.printable),
-                .init(replica.version.printable), .init(replica.age), cell(replica.state),
-            ])
+        for (service, replicas) in report.replicasByService {
+            if replicas.isEmpty { table.add([.init(service)] + repeatElement(.init("?"), count: 4) + [cell(.silent)]) }
+            for replica in replicas {
+                table.add([
+                    .init(service), .init(replica.host?.printable ?? "?"), .init(replica.shortID.printable),
+                    .init(replica.version.printable), .init(replica.age), cell(replica.state),
+                ])
+            }
         }
         return table
     }
@@ -111,8 +115,8 @@ struct Health: AsyncParsableCommand {
             switch state {
             case .ok: .green
             case .busy, .slow, .unknown, .starting: .yellow
-            case .stopped, .failing, .silent: .red
-            case .off, .stopping: .dim
+            case .stopped, .failing, .silent, .lost: .red
+            case .off, .stopping, .replaced: .dim
             }
         return Table.Cell(state.name(in: .english), style)
     }

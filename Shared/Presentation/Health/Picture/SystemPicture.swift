@@ -120,8 +120,7 @@ package struct SystemPicture {
         let values = history.values[measure] ?? []
         let known = values.compactMap(\.self)
         let (low, high) = (known.min(), known.max())
-        // Not every second has a booking.
-        let last = measure == .bookingTime ? values.suffix(60).compactMap(\.self).last : values.last ?? nil
+        let last = history.current(measure)
         let isReplicas = if case .replicas = measure { true } else { false }
         let sparkline = Sparkline(period: period, faults: faults.map { $0.begins...($0.ends ?? now) })
         return tag("div", ["class": "measure"]) {

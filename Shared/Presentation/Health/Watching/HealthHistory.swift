@@ -29,7 +29,7 @@ package struct HealthHistory: Sendable {
     /// The total backlog of the steps and retry queues in the latest sample; nil if a count is unknown.
     package var backlog: Int? {
         let measures = HealthStep.allCases.filter { !$0.isOptional }.map(Measure.backlog) + [.retries]
-        let counts = measures.compactMap { values[$0]?.last ?? nil }
+        let counts = measures.compactMap(current)
         return counts.count == measures.count ? Int(counts.reduce(0, +)) : nil
     }
 
@@ -38,6 +38,14 @@ package struct HealthHistory: Sendable {
         guard let latest, backlog == 0 else { return false }
         let report = HealthReport(latest.replies, in: .english)
         return report.status == .ok && report.pending.count == 0 && report.quarantined.count == 0
+    }
+
+    /// The current value of a measure; nil if it is unknown. Not every sample has a booking, so the time of a booking
+    /// stays current for as long as a reply.
+    func current(_ measure: Measure) -> Double? {
+        guard measure == .bookingTime else { return values[measure]?.last ?? nil }
+        let recent = times.count { latest?.time ?? 0 < $0 + RecentReplies.maxAge }
+        return values[measure]?.suffix(recent).compactMap(\.self).last
     }
 
     /// The number of replicas that have replied at some time, but no longer do so.
@@ -52,7 +60,12 @@ package struct HealthHistory: Sendable {
         log.add(sample, report)
         for tracker in log.trackers {
             latest?.replies.losses[tracker.service] = tracker.losses(since: sample.time - 60)
+            let (replaced, missing) = tracker.lost
+            latest?.replies.lost[tracker.service] = missing
+            // A crash loop must not fill the list.
+            latest?.replies.replaced[tracker.service] = replaced.suffix(3)
         }
+        latest?.replies.hasLastingFault = log.incidents.contains { $0.ends == nil }
         times.append(sample.time)
         for step in report.steps {
             let replicas = step.step.reporter.flatMap { sample.replies.byService[$0] }?.count { !$0.isStarting }

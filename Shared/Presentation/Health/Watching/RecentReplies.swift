@@ -60,7 +60,7 @@ struct RecentReplies: Sendable {
                 countsAskedAt = askedAt
             }
             health.queues = []
-            rosters[reporter]?.record(health, inRound: askedAt, at: time)
+            guard rosters[reporter]?.record(health, inRound: askedAt, at: time) == true else { return }
             if reporter == .bookingIntake, health.hasBacklogs { repliesOfIntake.append((health, time)) }
         }
     }
@@ -84,7 +84,7 @@ struct RecentReplies: Sendable {
         // The last replica has no other replica to answer its queries.
         let isQueueUnused = queues != nil && consumers(of: reporter) == 0
         listeningSince[reporter] = isQueueUnused ? nil : listeningSince[reporter] ?? time
-        rosters[reporter]?.remove {
+        rosters[reporter]?.remove(at: time) {
             time - $0.arrival > Self.lateAge && (isQueueUnused || $0.health.replica?.isStopping == true)
         }
         let roster = rosters[reporter] ?? ReplicaRoster()

@@ -13,6 +13,8 @@ struct ReplicaRoster: Sendable {
         var previous: ServiceHealth.Replica?
         /// The number of rounds since the latest reply that other replicas have answered completely.
         fileprivate var missedRounds = 0
+        /// When the query of the latest reply was sent.
+        fileprivate var round = 0.0
         fileprivate let firstArrival: Double
     }
 
@@ -24,6 +26,8 @@ struct ReplicaRoster: Sendable {
     private(set) var incompleteRounds = 0
     /// The number of unanswered queries of each round, by the time at which they were sent.
     private var rounds: [Double: Int] = [:]
+    /// When a replica was last found to have ended.
+    private var lastRemoval = -Double.infinity
 
     /// - Parameter expected: how many replicas there may be, including unknown replicas.
     /// - Returns: the number of queries to send.
@@ -38,25 +42,30 @@ struct ReplicaRoster: Sendable {
         if rounds.removeValue(forKey: round) != nil { incompleteRounds += 1 }
     }
 
-    mutating func record(_ health: ServiceHealth, inRound round: Double, at time: Double) {
-        let uptime = health.replica?.uptime ?? 0
-        var entry =
-            entries[health.replicaID]
-            ?? Entry(health: health, arrival: time, startTime: time - Double(uptime) / 1_000, firstArrival: time)
-        // A second reply in the same round would give an erratic rate.
-        if let old = entry.health.replica, uptime - old.uptime >= 500 { entry.previous = old }
-        (entry.health, entry.arrival, entry.missedRounds) = (health, time, 0)
-        entries[health.replicaID] = entry
-        rounds[round]? -= 1
-        guard rounds[round] == 0 else { return }
-        (rounds[round], incompleteRounds) = (nil, 0)
-        for (id, entry) in entries where entry.arrival < round {
-            entries[id]?.missedRounds += 1
-            if entry.missedRounds + 1 >= Self.maxMissedRounds { entries[id] = nil }
+    /// - Returns: whether the reply is the newest information about its replica.
+    mutating func record(_ health: ServiceHealth, inRound round: Double, at time: Double) -> Bool {
+        let known = entries[health.replicaID]
+        // A late reply must neither replace a newer reply, nor bring back a replica that has ended since the query.
+        let isNewest = known.map { ($0.health.uptime, $0.round) <= (health.uptime, round) } ?? (round >= lastRemoval)
+        if isNewest {
+            let startTime = time - Double(health.uptime) / 1_000
+            var entry = known ?? Entry(health: health, arrival: time, startTime: startTime, firstArrival: time)
+            // A second reply in the same round would give an erratic rate.
+            if let old = entry.health.replica, health.uptime - old.uptime >= 500 { entry.previous = old }
+            (entry.health, entry.arrival, entry.round, entry.missedRounds) = (health, time, round, 0)
+            entries[health.replicaID] = entry
         }
+        rounds[round]? -= 1
+        guard rounds[round] == 0 else { return isNewest }
+        (rounds[round], incompleteRounds) = (nil, 0)
+        for (id, entry) in entries where entry.arrival < round { entries[id]?.missedRounds += 1 }
+        remove(at: time) { $0.missedRounds >= Self.maxMissedRounds }
+        return isNewest
     }
 
-    mutating func remove(where hasEnded: (Entry) -> Bool) { entries = entries.filter { !hasEnded($0.value) } }
+    mutating func remove(at time: Double, where hasEnded: (Entry) -> Bool) {
+        for (id, entry) in entries where hasEnded(entry) { (entries[id], lastRemoval) = (nil, time) }
+    }
 
     /// The replicas without those that may have replaced another replica whose end is not certain yet.
     /// - Parameter silence: replicas that have not replied since this time are not waited for.

@@ -9,6 +9,8 @@ struct ReplicaTracker: Sendable {
     private(set) var ended: [String: ReplicaRoster.Entry] = [:]
     /// When a replica last reported that it had lost a connection to the broker.
     private(set) var lastReconnection = -Double.infinity
+    /// The number of replicas that would be running if every lost replica had been replaced.
+    private var expected = 0
 
     init(_ service: HealthReporter) { self.service = service }
 
@@ -29,6 +31,7 @@ struct ReplicaTracker: Sendable {
 
         var changes: [Incident] = []
         var (lost, stopped) = (missing.values.count(where: \.isLost), missing.values.count { !$0.isLost })
+        expected = max(expected - stopped, running.count)
         while lost + stopped > 0, let startTime = added.popLast() {
             changes.append(
                 Incident(
@@ -56,7 +59,20 @@ struct ReplicaTracker: Sendable {
         for (id, entry) in ended where entry.isLost && entry.arrival > time { (running[id], ended[id]) = (entry, nil) }
     }
 
-    mutating func forget(before time: Double) { ended = ended.filter { $0.value.arrival >= time } }
+    /// The last replies of the lost replicas, oldest first. A new replica replaces the earliest loss.
+    var lost: (replaced: [ServiceHealth], missing: [ServiceHealth]) {
+        let all = ended.filter(\.value.isLost).sorted { ($0.value.arrival, $0.key) < ($1.value.arrival, $1.key) }
+            .map(\.value.health)
+        let missing = max(0, expected - running.count)
+        return (all.dropLast(missing), all.suffix(missing))
+    }
+
+    /// Forgets the replicas that ended before `time`, unless a required service has had no replica since then.
+    mutating func forget(before time: Double) {
+        if running.isEmpty, service != .assistant { return }
+        ended = ended.filter { $0.value.arrival >= time }
+        expected = running.count + lost.missing.count
+    }
 }
 
 extension ReplicaRoster.Entry {

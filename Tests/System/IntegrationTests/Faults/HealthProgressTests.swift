@@ -8,7 +8,7 @@ import Testing
 @Suite(
     "The health check while all servers respond", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct HealthProgressTests {
-    /// A database fault: the SQL that begins and ends the fault, and the codes that the health check must report.
+    /// A database fault: the SQL that begins and ends the fault, and the codes and words that the health check must report.
     struct Fault: Sendable, CustomTestStringConvertible {
         let testDescription: String
         let begin: String
@@ -21,7 +21,7 @@ struct HealthProgressTests {
             testDescription: "a table is locked",
             begin: """
                 SET idle_in_transaction_session_timeout = 0; BEGIN; LOCK destinations, booking_changes
-                """, end: "COMMIT", codes: ["no_progress", "command_waits"]),
+                """, end: "COMMIT", codes: ["no_progress", "command_waits", "pg_terminate_backend"]),
         Fault(
             testDescription: "an index build blocks the writes of bookings",
             begin: "SET idle_in_transaction_session_timeout = 0; BEGIN; LOCK bookings IN SHARE MODE", end: "COMMIT",
