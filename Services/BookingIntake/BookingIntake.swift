@@ -46,6 +46,7 @@ struct BookingIntake: AsyncParsableCommand {
             if let plan = maintenance.plan(handlers) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
                 health = try await HealthCheck(database: database).read()
+                health.locked = await database.lockedSubjects()
             }
             let admission = Admission(database: database, service: service)
             return ServicePlan(

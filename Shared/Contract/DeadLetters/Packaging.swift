@@ -39,8 +39,10 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     /// - Parameter ignoredKind: a packaging that cannot be the cause of the error.
     static func explain(_ error: Unreadable, of body: [UInt8], except ignoredKind: Packaging? = nil) -> Unreadable {
         guard let kind = describe(body, except: ignoredKind) else { return error }
-        let connective = error.reason == .notUTF8 ? ": it" : "; the body"
-        return Unreadable(error.reason, "\(error.detail)\(connective) \(kind)", code: error.code)
+        let hint = (error.reason == .notUTF8 ? ": it " : "; the body ") + kind
+        let problem = Problem(
+            field: error.problem.field, problem: error.problem.problem + hint, code: error.problem.code)
+        return Unreadable(error.reason, error.detail + hint, problem)
     }
 
     /// Returns the outermost packaging of a body together with its contents; nil if none is detected.

@@ -38,6 +38,9 @@ public enum JSON {
         let object = try object(body, limit: limit)
         do {
             return try T(from: JSONDecoding(object: object))
+        } catch let error as JSONDecoding.Mismatch where !error.field.isEmpty {
+            let problem = Problem(field: error.field, problem: "expected \(error.expected)", code: .malformed)
+            throw Unreadable(.unexpectedFields, "\(error)", problem)
         } catch {
             throw Unreadable(.unexpectedFields, "\(error)")
         }

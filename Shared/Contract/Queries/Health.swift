@@ -250,6 +250,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var due: Waiting?
     /// The queues of this replica that make no progress.
     package var stalls: [Stall]?
+    /// What a lock in PostgreSQL holds up, such as `flight CM201`. Only booking-intake reports these subjects.
+    package var locked: [String]?
     /// The routing keys for which a listener's queue refuses events. Only booking-intake reports them.
     package var refusals: [Refusal]?
     /// The open dead letters. Only dead-letter reports them.

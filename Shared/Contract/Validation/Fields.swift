@@ -141,14 +141,16 @@ struct Fields {
     /// - Parameter names: the names of all fields of the message.
     static func requestID(in object: JSON.Object, among names: [String]) throws(Unreadable) -> String {
         var fields = Fields(object, named: names)
+        func error(_ text: String, _ code: Problem.Code) -> Unreadable {
+            Unreadable(.noRequestID, "request_id \(text)", Problem(field: "request_id", problem: text, code: code))
+        }
         guard let value = fields["request_id"] else {
-            let error = Unreadable(.noRequestID, "request_id is missing", code: .missing)
-            throw Packaging.explain(error, of: object.bytes, except: .names)
+            throw Packaging.explain(error("is missing", .missing), of: object.bytes, except: .names)
         }
         if let requestID = fields.optional("request_id", Rules.requestID) { return requestID }
         let problem = fields.problems.first
-        throw Unreadable(
-            .noRequestID, "request_id \(problem?.problem ?? "must be \(Rules.requestID.expectation)")",
-            code: problem?.code ?? Rules.requestID.problemCode(value))
+        throw error(
+            problem?.problem ?? "must be \(Rules.requestID.expectation)",
+            problem?.code ?? Rules.requestID.problemCode(value))
     }
 }

@@ -62,36 +62,29 @@ public struct Unreadable: Error, Sendable, Equatable, CustomStringConvertible {
     public let reason: Reason
     /// One line in English that says what is wrong, and where.
     public let detail: String
-    /// The code that `problem` reports.
-    let code: Problem.Code
+    /// The error as a ``Problem`` of one field, or else of `body`.
+    let problem: Problem
 
     /// Creates an error from its cause and a one-line explanation.
-    public init(_ reason: Reason, _ detail: String) { self.init(reason, detail, code: .malformed) }
+    public init(_ reason: Reason, _ detail: String) {
+        let code: Problem.Code = reason == .tooLarge ? .tooLong : .malformed
+        let field = reason == .noRequestID ? "request_id" : "body"
+        self.init(reason, detail, Problem(field: field, problem: detail, code: code))
+    }
 
-    init(_ reason: Reason, _ detail: String, code: Problem.Code) {
+    init(_ reason: Reason, _ detail: String, _ problem: Problem) {
         self.reason = reason
         self.detail = detail
-        self.code = code
+        self.problem = problem
+    }
+
+    /// Compares the cause, the explanation and the problem's code.
+    public static func == (left: Self, right: Self) -> Bool {
+        left.reason == right.reason && left.detail == right.detail && left.problem.code == right.problem.code
     }
 
     /// The reason and the detail in one line, for logs.
     public var description: String { "\(reason.rawValue): \(detail)" }
-
-    /// The error as a ``Problem`` of the field that the detail names, or else of `body`.
-    var problem: Problem {
-        switch reason {
-        case .noRequestID:
-            // The detail begins with the field's name, which is removed here.
-            return Problem(field: "request_id", problem: String(detail.drop { $0 != " " }.dropFirst()), code: code)
-        case .unexpectedFields:
-            let parts = detail.split(separator: ":", maxSplits: 1)
-            return parts.count == 2
-                ? Problem(field: String(parts[0]), problem: String(parts[1].drop { $0 == " " }), code: code)
-                : Problem(field: "body", problem: detail, code: code)
-        case .tooLarge: return Problem(field: "body", problem: detail, code: .tooLong)
-        case .notUTF8, .notJSONObject: return Problem(field: "body", problem: detail, code: code)
-        }
-    }
 }
 
 /// The error for a command or query that fails validation.

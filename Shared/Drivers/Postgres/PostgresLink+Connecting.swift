@@ -89,10 +89,12 @@ extension PostgresLink {
         let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
         let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
         // PgBouncer's message names the limit's setting, such as `(max_client_conn)`.
-        let isAtLimit = unsafe message.contains("(max_") || repeatIfRefused(opened, message).contains(":  53300")
+        let isPoolerFull = message.contains("(max_")
+        let isServerFull = unsafe !isPoolerFull && repeatIfRefused(opened, message).contains(":  53300")
         guard unsafe PQstatus(opened) == CONNECTION_OK, unsafe PQsetnonblocking(opened, 1) == 0 else {
             unsafe PQfinish(opened)
-            throw PostgresError(isAtLimit ? .connectionLimit : .connectionLost, message + hint(on: message))
+            if isServerFull { throw PostgresError(.connectionLimit, message + " (SQLSTATE 53300)") }
+            throw PostgresError(isPoolerFull ? .connectionLimit : .connectionLost, message + hint(on: message))
         }
         unsafe PQsetNoticeProcessor(opened, { _, _ in }, nil)
         return unsafe PostgresLink(opened)

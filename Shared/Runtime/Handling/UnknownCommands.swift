@@ -15,8 +15,6 @@ extension RetrySchedule {
 }
 
 extension Delivery {
-    private static let unknownError = "unknown command, waiting for a newer replica"
-
     /// Whether the message may be a command of a later release.
     var isUnknownCommand: Bool {
         exchange == Exchange.main && RouteTable.find(routingKey) == nil && Topology.isGuarded(queue)
@@ -27,12 +25,13 @@ extension Delivery {
     /// Only the first deferral counts as a failed attempt. Its headers record the start of the wait, and tell the newer
     /// replica that the command may have been handled before.
     func deferredAsUnknown(on schedule: RetrySchedule, logger: Logger, now: Timestamp = .now) -> Disposition {
-        let isWaiting = isFromDefaultExchange && message.headers[FailureHeader.lastError]?.text == Self.unknownError
+        let marker = ReleasedText.unknownCommand
+        let isWaiting = isFromDefaultExchange && message.headers[FailureHeader.lastError]?.text == marker
         let since = isWaiting ? message.headers[FailureHeader.failedAt]?.text.flatMap { Timestamp($0) } : nil
         let waited = abs(now.milliseconds - (since ?? now).milliseconds)
         guard !isReplay, waited < schedule.unknownCommandMilliseconds else { return .unknown(self) }
         if since == nil { logAsUnknown(to: logger) }
-        let outgoing = since == nil ? copyRecordingFailure(Self.unknownError) : copyForRepublishing
+        let outgoing = since == nil ? copyRecordingFailure(marker) : copyForRepublishing
         return .done([
             OutgoingMessage(to: schedule.unknownCommandDelay.name, routingKey: queue, message: outgoing.trimmedToFrame)
         ])
@@ -40,7 +39,8 @@ extension Delivery {
 
     /// Logs that the command has begun to wait.
     package func logAsUnknown(to logger: Logger) {
-        logger.warning("\(Self.unknownError)", metadata: ["queue": "\(queue)", "routing_key": "\(routingKey)"])
+        logger.warning(
+            "\(ReleasedText.unknownCommand)", metadata: ["queue": "\(queue)", "routing_key": "\(routingKey)"])
     }
 
     /// The body without the compression or envelope of the sender's library.

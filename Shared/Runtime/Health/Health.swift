@@ -123,7 +123,9 @@ package final class Health: Sendable {
         let causes = problems.filter { $0.error != Self.notConnectedYet }
         if !causes.isEmpty { problems = causes }
         var lines = problems.map { "\($0.part): \($0.error)" }
-        if let server, let problem = server.state.problem { lines.insert("\(server.name): \(problem)", at: 0) }
+        if let server, let problem = server.state.problem {
+            lines.insert("\(server.name): \(problem.trimmingPrefix(server.name + ": "))", at: 0)
+        }
         return lines + missing.required.map { "topology: \($0.absence)" }
     }
 
