@@ -30,6 +30,11 @@ package struct Settings: Sendable {
     package let checksTopology: Bool
     /// The installation's currency: `CURRENCY`, default COP.
     package let currency: Currency
+    /// The effective values of the settings in which replicas must agree, as far as the service has read them.
+    let compared = ComparedSettings()
+
+    /// The virtual host in `AMQP_URL`.
+    package var virtualHost: String { broker[0].vhost }
 
     /// Reads and checks the settings that all services share.
     /// - Parameters:
@@ -65,11 +70,14 @@ package struct Settings: Sendable {
                 Currency.variable, "'\(code)' is not an ISO 4217 code with two decimals, such as EUR")
         }
         self.currency = currency
+        compared.record("FAST_RETRY", fastRetry ? "1" : "0")
     }
 
     /// The value of a variable, or the default if the variable is unset or empty.
     package func text(_ variable: String, default defaultValue: String) -> String {
-        Self.read(environment, variable) ?? defaultValue
+        let value = Self.read(environment, variable) ?? defaultValue
+        compared.record(variable, value)
+        return value
     }
 
     /// The integer value of a variable, or the default if the variable is unset or empty.
@@ -77,7 +85,9 @@ package struct Settings: Sendable {
     package func integer(
         _ variable: String, default defaultValue: Int, in range: ClosedRange<Int>
     ) throws(ConfigurationError) -> Int {
-        try Self.integer(Self.read(environment, variable), variable, defaultValue, range)
+        let value = try Self.integer(Self.read(environment, variable), variable, defaultValue, range)
+        compared.record(variable, "\(value)")
+        return value
     }
 
     /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`. By
@@ -89,8 +99,10 @@ package struct Settings: Sendable {
     /// The value of a variable that is `0` or `1`, or the default if the variable is unset or empty.
     /// - Throws: ``ConfigurationError`` for any other value.
     package func flag(_ variable: String, default defaultValue: Bool) throws(ConfigurationError) -> Bool {
-        guard Self.read(environment, variable) != nil else { return defaultValue }
-        return try Self.choice(environment, variable, ["0", "1"]) == 1
+        var value = defaultValue
+        if Self.read(environment, variable) != nil { value = try Self.choice(environment, variable, ["0", "1"]) == 1 }
+        compared.record(variable, value ? "1" : "0")
+        return value
     }
 
     /// The time zone that `REPORT_TIME_ZONE` names, or the default zone.
@@ -100,6 +112,8 @@ package struct Settings: Sendable {
         var variable = LocalClock.variable
         var name = LocalClock.configuredName { Self.read(environment, $0) }
         if let override, let value = Self.read(environment, override) { (variable, name) = (override, value) }
+        compared.record(variable, name)
+        if let override { compared.record(override, name) }
         do { return try LocalClock(timeZone: name) } catch { throw ConfigurationError(variable, "\(error)") }
     }
 
