@@ -9,8 +9,7 @@ struct Counting: Sendable {
     let projection: Projection
     let clock: LocalClock
     let currency: InstallationCurrency
-    /// Whether all delays are cut to a tenth (`FAST_RETRY`).
-    let usesFastRetry: Bool
+    let periods: ReconciliationPeriods
     let logger: Logger
 
     /// The subscription for events. Batches are large, because a batch of 200 cuts Redis's time per event to a
@@ -35,7 +34,10 @@ struct Counting: Sendable {
 
     /// The subscription for checkpoints. They are handled one at a time, which usually keeps them in order.
     var checkpoints: Subscription {
-        let handlers = [Handler(\.figuresSettled, handleSettled), Handler(\.figuresCheckpoint, reconcile)]
+        let handlers = [
+            Handler(\.figuresSettled, handleSettled),
+            Handler(\.figuresCheckpoint) { try await reconcile($0, isFirstDelivery: false) },
+        ]
         return Subscription(QueueName.checkpoints, handlers: handlers, batchLimit: 1)
     }
 
@@ -43,18 +45,15 @@ struct Counting: Sendable {
     /// currency: candy-accounting 0.5 forwards checkpoints without that field.
     private func handleSettled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         currency.record(checkpoint.message.currency)
-        return try await reconcile(checkpoint)
+        return try await reconcile(checkpoint, isFirstDelivery: !checkpoint.delivery.isRepeat)
     }
 
     /// Reconciles Redis with a checkpoint of PostgreSQL (`figures.settled` or `figures.checkpoint`), and asks
     /// booking-intake to replay any missing bookings.
-    private func reconcile(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
+    private func reconcile(_ checkpoint: Received<FiguresCheckpoint>, isFirstDelivery: Bool) async throws -> Disposition
+    {
         let result = try await projection.reconcile(
-            checkpoint.message,
-            // The events of bookings that have just been decided may still be in flight.
-            quietPeriod: .seconds(usesFastRetry ? 1 : 10),
-            // Longer than any transaction of booking-intake.
-            stallTimeout: .seconds(usesFastRetry ? 6 : 60))
+            checkpoint.message, isFirstDelivery: isFirstDelivery, periods: periods)
         Gauge(label: "caramelo.missing_parts").record(result.missingParts)
         Gauge(label: "caramelo.database.went_back.seconds").record(result.lostAt / 1000)
         guard let (rebuild, reason) = result.rebuild else { return .done() }

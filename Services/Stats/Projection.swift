@@ -22,6 +22,10 @@ final class Projection: Sendable {
     /// The setting `CURRENCY`, which is shown only while the statistics are empty. Counted amounts always have the
     /// currency that is stored with them.
     let configuredCurrency: Currency
+    /// The broker's virtual host, which distinguishes most installations from each other.
+    let virtualHost: String
+    /// The number of the database on the Redis server.
+    let databaseNumber: Int
     /// The highest version that Redis has reported. If Redis later reports a lower version, it has lost data.
     private let latest = Locked(Version())
     /// The number of calls that Redis has completed.
@@ -49,7 +53,9 @@ final class Projection: Sendable {
     /// - Parameters:
     ///   - timeZone: the zone in which days begin.
     ///   - isChild: whether this is the quarantine's child process, whose parent may have an outdated zone.
-    init(address: RedisAddress, timeZone: String, currency: Currency, isChild: Bool) {
+    init(address: RedisAddress, virtualHost: String, timeZone: String, currency: Currency, isChild: Bool) {
+        self.virtualHost = virtualHost
+        databaseNumber = address.database
         configuredCurrency = currency
         zone = "\(timeZone) \(Self.format)"
         claim = Locked(Claim(startedAt: isChild ? 0 : Int(Timestamp.now.milliseconds)))
@@ -125,16 +131,15 @@ final class Projection: Sendable {
     /// Reconciles the statistics with a checkpoint.
     /// - Parameters:
     ///   - checkpoint: the counts and sums of the decided bookings in PostgreSQL.
-    ///   - quietPeriod: chunks that changed within this time are skipped.
-    ///   - stallTimeout: a rebuild that makes no progress for this long is requested again.
+    ///   - isFirstDelivery: whether the checkpoint comes directly from booking-intake, and is not redelivered.
     func reconcile(
-        _ checkpoint: FiguresCheckpoint, quietPeriod: Duration, stallTimeout: Duration
+        _ checkpoint: FiguresCheckpoint, isFirstDelivery: Bool, periods: ReconciliationPeriods
     ) async throws -> CheckpointResult {
         let seen = latest.withLock { $0 }
         let numbers: [Int] = [
             seen.generation, seen.batches, checkpoint.checkpoint, Int(checkpoint.madeAt.milliseconds),
-            checkpoint.lastBooking, checkpoint.eventsWaiting, Int(quietPeriod.components.seconds) * 1000,
-            Int(stallTimeout.components.seconds) * 1000, checkpoint.candyMaxAge ?? -1,
+            checkpoint.lastBooking, checkpoint.eventsWaiting, Int(periods.quiet / .milliseconds(1)),
+            Int(periods.stall / .milliseconds(1)), checkpoint.candyMaxAge ?? -1,
             Int(checkpoint.wentBackAt?.milliseconds ?? 0),
         ]
         let gaps = (checkpoint.gaps ?? []).map { "\($0.first)-\($0.last)" }.joined(separator: " ")
@@ -148,7 +153,8 @@ final class Projection: Sendable {
         let recent = checkpoint.recent.map { [$0.first, $0.last, $0.decided] + $0.cancelled } ?? []
         let texts = [
             gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? "",
-            recent.map(String.init).joined(separator: " "),
+            recent.map(String.init).joined(separator: " "), virtualHost, isFirstDelivery ? "1" : "0",
+            "\(Int(periods.observation / .milliseconds(1)))",
         ]
         let arguments = numbers.map { "\($0)" } + texts + chunks.map { "\($0)" }
         let result = try await CheckpointResult(evaluate(Scripts.checkpoint, arguments))

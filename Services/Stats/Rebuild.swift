@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloLanguages
 import CarameloRedis
 import CarameloRuntime
 
@@ -20,16 +21,23 @@ struct Rebuild: AsyncParsableCommand {
 
     func run() async throws {
         try await withErrorReporting {
-            let redis = RedisConnection(address: try RedisAddress(of: Settings()))
+            let settings = try Settings()
+            let redis = RedisConnection(address: try RedisAddress(of: settings))
             _ = try await redis.evaluate(Scripts.renew, ["0", "", "1", "stats rebuild"])
             if noWait {
                 return Output.standard.line("started: reports are marked as incomplete until the rebuild finishes")
             }
             Output.error.line("waiting for the next checkpoint of booking-intake")
             var bar: ProgressBar?
+            var sharing: String?
+            let arguments = StatisticsState.arguments(virtualHost: settings.virtualHost)
             while true {
-                let progress = try await RebuildProgress(ScriptResult(redis.evaluate(Scripts.state)))
+                let progress = try await StatisticsState(ScriptResult(redis.evaluate(Scripts.state, arguments)))
                 guard progress.isRebuilding else { break }
+                if sharing == nil, let cause = progress.sharing {
+                    Output.error.line("the rebuild waits, because \(cause.printable)")
+                }
+                sharing = progress.sharing
                 if progress.missingParts > 0 {
                     if bar == nil { bar = ProgressBar("Rebuilding", total: progress.totalParts, output: .error) }
                     bar?.show(progress.totalParts - progress.missingParts)

@@ -59,16 +59,38 @@ struct CheckpointResult {
 }
 
 /// The result of ``Scripts/state``.
-struct RebuildProgress {
+struct StatisticsState {
     let isRebuilding: Bool
     /// Also 0 until the parts have been requested.
     let missingParts: Int
     let totalParts: Int
+    /// When PostgreSQL was found to lack counted data, if that is recent enough to be reported.
+    let recentLoss: Timestamp?
+    /// The id of Redis's process; the id of the statistics if Redis does not reveal that.
+    let server: String
+    /// Describes the other installation that uses this Redis database; nil if there is none.
+    private(set) var sharing: String?
+
+    static func arguments(virtualHost: String) -> [String] {
+        [virtualHost, "\(ServiceHealth.Loss.reportedSeconds * 1_000)"]
+    }
 
     init(_ result: ScriptResult) throws {
         isRebuilding = try result.bool("is_rebuilding")
         missingParts = try result.int("missing")
         totalParts = try result.int("total")
+        recentLoss =
+            try result.isNull("recent_loss") ? nil : Timestamp(milliseconds: Int64(result.int("recent_loss")))
+        server = try result.string("server")
+        guard try result.bool("is_shared") else { return }
+        if try result.isNull("other_virtual_host") {
+            sharing =
+                "another installation uses the same Redis database, "
+                + "or the replicas of booking-intake use different PostgreSQL databases"
+        } else {
+            let name = try result.string("other_virtual_host")
+            sharing = "another installation, with the virtual host '\(name)', uses the same Redis database"
+        }
     }
 }
 

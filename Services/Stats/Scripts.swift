@@ -14,7 +14,9 @@ enum Scripts {
     /// Counts events.
     static let count = script(Embedded.count_lua)
     /// Reconciles the statistics with a checkpoint.
-    static let checkpoint = script(Embedded.checkpoint_lua)
+    static let checkpoint = script(Embedded.series_lua + Embedded.checkpoint_lua)
+    /// Reads the ``StatisticsState``.
+    static let state = script(Embedded.series_lua + Embedded.state_lua)
     /// Reads the statistics of a report.
     static let report = script(Embedded.report_lua)
 
@@ -30,8 +32,10 @@ enum Scripts {
     /// different nodes.
     static let probe = RedisScript("return redis.call('EXISTS', 'stats:control', 'stats:probe')")
 
-    /// Fails if Redis refuses writes, for example because it is full. The key never exists, so nothing is written.
-    static let writeProbe = RedisScript("return redis.call('SET', 'stats:probe', '', 'XX')")
+    /// Like ``state``, but fails if Redis refuses writes, for example because it is full. The key never exists, so
+    /// nothing is written.
+    static let writeProbe = script(
+        "redis.call('SET', 'stats:probe', '', 'XX')\n" + Embedded.series_lua + Embedded.state_lua)
 
     /// Begins a new generation, so that the next checkpoint requests a full rebuild. `ARGV`:
     /// 1. The highest generation that the caller has seen.
@@ -62,14 +66,6 @@ enum Scripts {
         end
         if found[1] == '0' then redis.call('HDEL', C, 'sweep') else redis.call('HSET', C, 'sweep', found[1]) end
         return found[1] == '0' and 0 or 1
-        """)
-
-    /// Reads the ``RebuildProgress``, and the time of a recent loss in PostgreSQL.
-    static let state = script(
-        """
-        return named{
-            is_rebuilding = is_rebuilding(), missing = field('left'), total = 2 * (field('last') - field('first') + 1),
-            recent_loss = now() - field('lost_at') < \(ServiceHealth.Loss.reportedSeconds * 1_000) and field('lost_at')}
         """)
 
     /// Reads the ``CountedChunk`` with the number `ARGV[1]`.

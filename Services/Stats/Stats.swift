@@ -32,15 +32,16 @@ struct Stats: AsyncParsableCommand {
             let clock = try service.settings.localClock()
             let address = try RedisAddress(of: service.settings)
             let projection = Projection(
-                address: address, timeZone: clock.name, currency: service.settings.currency, isChild: service.isChild)
+                address: address, virtualHost: service.settings.virtualHost, timeZone: clock.name,
+                currency: service.settings.currency, isChild: service.isChild)
             let currency = InstallationCurrency(CurrencyMismatch(service))
             let forecasts = Forecasts(projection: projection, clock: clock)
             let durability = DurabilityCheck(address: address, logger: service.logger)
             let commentQueries = QueryClient.forComments(service)
             let pages = try Pages(forecasts, currency, commentQueries, service)
             let counting = Counting(
-                projection: projection, clock: clock, currency: currency, usesFastRetry: service.settings.fastRetry,
-                logger: service.logger)
+                projection: projection, clock: clock, currency: currency,
+                periods: ReconciliationPeriods(isFast: service.settings.fastRetry), logger: service.logger)
             let queries = [
                 Handler(\.queryReport) { try await report($0, projection, commentQueries) },
                 Handler(\.queryForecast) { $0.reply(try await forecasts.forecast($0.message)) },
@@ -53,7 +54,7 @@ struct Stats: AsyncParsableCommand {
                     Subscription(QueueName.reports, handlers: queries),
                     Subscription(QueueName.forecasts, handlers: queries),
                     Subscription(healthOf: .stats, service, dependency: "Redis", check: projection.check),
-                ], prepare: projection.prepare, probe: projection.probe, recheck: projection.prepare,
+                ], prepare: projection.prepare, probe: projection.probe(service.health), recheck: projection.prepare,
                 jobs: { broker in
                     [
                         ExpectedToday(forecasts: forecasts).job, durability.job(broker.health),

@@ -8,6 +8,9 @@
 --   11   the gaps in the booking numbers, such as '51-40050 40100-80099'
 --   12   the database's currency; empty if the checkpoint does not name it
 --   13   the RecentOutcomes as 'FIRST LAST DECIDED CANCELLED…'; empty if there are none
+--   14   the caller's virtual host
+--   15   1 if the checkpoint comes directly from booking-intake and is delivered for the first time, else 0
+--   16   the observation period of series.lua, in ms
 -- Then nine for each chunk: its number, three counts, two sums, its latest change, the number of passengers below the
 -- age limit, and the time of the first of their confirmations.
 --
@@ -17,9 +20,11 @@ local generation, batches, number, made_at = tonumber(ARGV[1]), tonumber(ARGV[2]
 local last, waiting, quiet, stall_timeout = tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7]), tonumber(ARGV[8])
 local max_age, knows_candies = ARGV[9], ARGV[9] ~= '-1'
 local last_part = math.floor(last / PART_SIZE)
+local is_first_delivery, observation_period = ARGV[15] == '1', tonumber(ARGV[16])
+local lost_at = observe(ARGV[14], number, tonumber(made_at), is_first_delivery, observation_period)
 local function reply(from, to, why)
     return with_version{
-        missing = field('left'), must_sweep = get('sweep') and 1 or 0, lost_at = field('lost_at'),
+        missing = field('left'), must_sweep = get('sweep') and 1 or 0, lost_at = lost_at,
         rebuild = from and named{first = from, last = to, reason = why} or false}
 end
 local function want(why, from_nothing)
@@ -73,11 +78,10 @@ local function has_lasting_surplus(key, changed_at)
 end
 
 local function record_restart()
-    local info = redis.pcall('INFO', 'server')
-    local run_id = type(info) == 'string' and info:match('run_id:(%x+)')
-    if not run_id or run_id == get('run_id') then return end
+    local id = run_id()
+    if not id or id == get('run_id') then return end
     if get('run_id') then redis.call('HSET', C, 'restarted', number, 'missed_at', now()) end
-    redis.call('HSET', C, 'run_id', run_id)
+    redis.call('HSET', C, 'run_id', id)
 end
 -- The lowest booking number whose outcome or cancellation may not be counted; nil if all are counted.
 local function first_missing_event(outcomes)
@@ -105,6 +109,19 @@ local function first_lost_event(is_settled)
     end
 end
 
+-- No rebuild can succeed while another installation counts its events too. Afterwards, none of the data can be trusted.
+if get('shared_at') then
+    local why = 'another installation has used this Redis database'
+    if not is_first_delivery or age(field('shared_at')) < observation_period then
+        -- This field makes replicas of 1.3 mark their reports as incomplete.
+        redis.call('HSETNX', C, 'wanted', why)
+        return reply()
+    end
+    redis.call('HDEL', C, 'shared_at', 'shared_by', 'checkpoint', 'made_at', 'zone', 'zone_since', 'currency',
+        'candy_max_age', 'went_back_at', 'restarted')
+    want(why, true)
+    generation, batches = field('generation'), 0
+end
 local is_behind = field('generation') < generation
     or field('generation') == generation and field('batches') < batches
 -- Both time and number must be older, since the clock may have been set back.
@@ -132,7 +149,7 @@ end
 -- because a slow installation must still be audited.
 local follows_outage = get('made_at') ~= get('backlog_at') and math.abs(made_at - field('made_at')) > 2 * quiet
 if follows_outage or waiting > 1000 then redis.call('HSET', C, 'backlog_at', made_at) end
-if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at) end
+if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at, 'observed', made_at) end
 local is_settled = math.abs(made_at - field('backlog_at')) >= quiet
 record_restart()
 if knows_candies and get('candy_max_age') ~= max_age then
@@ -166,7 +183,7 @@ if lost then
     begin(generation, false)
     return ask(math.floor(math.min(lost, last) / PART_SIZE), last_part, 'Redis has lost its latest events')
 end
-for i = 14, #ARGV, 9 do
+for i = 17, #ARGV, 9 do
     local chunk, changed_at, children, confirmed_from =
         tonumber(ARGV[i]), tonumber(ARGV[i + 6]), tonumber(ARGV[i + 7]), tonumber(ARGV[i + 8])
     local key = prefix() .. 'sums:' .. chunk

@@ -22,7 +22,14 @@
 --   left             its missing parts: those of bookings plus those of candies
 --   asked, asked_at  the number and time of the checkpoint that requested it
 --   moved_at, tries  when its last part arrived, and how often it was requested again
---   lost_at          when a checkpoint last showed that PostgreSQL lacks something that was counted
+--   lost_at          when a checkpoint last suggested that PostgreSQL lacks something that was counted. Releases up to
+--                    1.3 report this time as a loss without observing the series.
+--   series:VHOST     the series of checkpoints from a virtual host, which series.lua describes
+--   virtual_host     the virtual host of the latest checkpoint
+--   observed         'made_at' as a release after 1.3 has last seen it
+--   shared_at, shared_by
+--                    when another installation was last evident in this Redis database, and the two virtual hosts as a
+--                    JSON array. Both are deleted when the statistics start from nothing after that installation's end.
 --   went_back_at     the latest loss that booking-intake has reported in a checkpoint
 --   backlog_at       the time of the latest checkpoint that followed an outage or showed a backlog of events
 --   run_id, restarted
@@ -65,7 +72,15 @@ local function get(name) return redis.call('HGET', C, name) end
 local function field(name) return tonumber(get(name) or 0) end
 local function prefix() return 'stats:' .. (get('base') or '') .. ':' end
 
-local function is_rebuilding() return (not get('base') or get('wanted') or field('left') > 0) and 1 or 0 end
+local function is_rebuilding()
+    return (not get('base') or get('wanted') or get('shared_at') or field('left') > 0) and 1 or 0
+end
+
+-- The id of Redis's process; false or nil if Redis refuses INFO.
+local function run_id()
+    local info = redis.pcall('INFO', 'server')
+    return type(info) == 'string' and info:match('run_id:(%x+)')
+end
 
 -- Converts a table to a list of names and values, which Swift reads as a ScriptResult. false becomes null.
 local function named(values)

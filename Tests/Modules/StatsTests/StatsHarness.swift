@@ -10,20 +10,26 @@ import Logging
 /// Runs the handlers of stats against a separate Redis database, without a broker.
 struct StatsHarness {
     let redis: RedisConnection
+    private let address: RedisAddress
     private let counting: Counting
 
-    /// - Parameter currency: the setting `CURRENCY`.
-    init(currency: Currency = .cop) async throws {
+    /// - Parameters:
+    ///   - currency: the setting `CURRENCY`.
+    ///   - other: a harness whose Redis database this harness shares.
+    init(currency: Currency = .cop, virtualHost: String = "/", sharingRedisWith other: StatsHarness? = nil) async throws
+    {
         // The time zone is process-wide, so all tests use the same zone.
         let zone = "America/Bogota"
-        let address = try RedisAddress(url: TestEnvironment.shared.redisURL(TestEnvironment.newNumber()))
+        address = try other?.address ?? RedisAddress(url: TestEnvironment.shared.redisURL(TestEnvironment.newNumber()))
         redis = RedisConnection(address: address)
-        _ = try await redis.command("FLUSHDB")
+        if other == nil { _ = try await redis.command("FLUSHDB") }
         let logger = Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() }
         counting = Counting(
-            projection: Projection(address: address, timeZone: zone, currency: currency, isChild: false),
+            projection: Projection(
+                address: address, virtualHost: virtualHost, timeZone: zone, currency: currency, isChild: false),
             clock: try LocalClock(timeZone: zone),
-            currency: InstallationCurrency(CurrencyMismatch(own: currency, logger: logger)), usesFastRetry: false,
+            currency: InstallationCurrency(CurrencyMismatch(own: currency, logger: logger)),
+            periods: ReconciliationPeriods(isFast: false),
             logger: logger)
         try await counting.projection.prepare()
     }
@@ -51,7 +57,15 @@ struct StatsHarness {
             lastBooking: bookings.map(\.bookingNumber).max() ?? 0, eventsWaiting: 0, chunks: [chunk])
         checkpoint.gaps = gaps
         checkpoint.currency = currency
-        let message = SampleMessage(RoutingKey.figuresSettled, JSON.encode(checkpoint))
+        return try await deliver(checkpoint)
+    }
+
+    /// - Returns: the rebuild that stats requests.
+    @discardableResult
+    func deliver(_ checkpoint: FiguresCheckpoint, key: String = RoutingKey.figuresSettled) async throws
+        -> RebuildRequest?
+    {
+        let message = SampleMessage(key, JSON.encode(checkpoint))
         let disposition = try await counting.checkpoints.handle([message.delivery(from: QueueName.checkpoints)])[0]
         return try disposition.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
     }
