@@ -133,6 +133,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package static let brokerData = "broker data"
         /// The part of the warning about a database that replicas on another broker or virtual host use too.
         package static let sharedDatabase = "shared database"
+        /// The part of the warning about another installation in the Redis database of stats.
+        package static let sharedRedis = "shared Redis"
 
         package init(_ part: String, error: String) {
             self.part = part
@@ -231,6 +233,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package static let stallSeconds = 20
     /// How long a reply waits for the service's check of its server.
     package static let checkTimeout = Duration.milliseconds(1_500)
+    /// The beginning of a value in ``settings`` that is only a hash.
+    package static let fingerprintPrefix = "#"
 
     package let service: String
     package let version: String
@@ -238,6 +242,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package let at: Timestamp
     /// The replica's `CURRENCY`; nil in the replies of releases up to 0.5.
     package var currency: String?
+    /// The other settings in which replicas must agree, by variable; nil in the replies of releases up to 1.3.
+    package var settings: [String: String]?
     /// Nil in the replies of releases up to 1.0.
     package var replica: Replica?
     package var dependencies: [Dependency] = []

@@ -3,6 +3,10 @@ import CarameloContract
 
 /// Advice for the errors of replicas, and notes about restricted replicas.
 extension HealthChecks {
+    private static let warningsWithOwnFinding = [
+        ServiceHealth.Problem.brokerData, ServiceHealth.Problem.sharedDatabase, ServiceHealth.Problem.sharedRedis,
+    ]
+
     /// Nil if the error names no known reason.
     func advice(for error: String) -> String? {
         switch RefusalReason(of: error) {
@@ -56,7 +60,7 @@ extension HealthChecks {
     var warningFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
             let all = (replies.byService[reporter] ?? []).flatMap { $0.warnings ?? [] }
-                .filter { ![ServiceHealth.Problem.brokerData, ServiceHealth.Problem.sharedDatabase].contains($0.part) }
+                .filter { !Self.warningsWithOwnFinding.contains($0.part) }
             return all.indices.filter { all.firstIndex(of: all[$0]) == $0 }.map { all[$0] }.map { warning in
                 let service = reporter.rawValue
                 let text = localized(

@@ -3,7 +3,8 @@ import CarameloContract
 /// The finding about another installation in the Redis database of stats.
 extension HealthChecks {
     var sharedRedisFindings: [Finding] {
-        guard let cause = sharedRedisWarning?.error else { return [] }
+        // stats cannot distinguish two databases of this installation from two installations.
+        guard let cause = sharedRedisWarning?.error, differentDatabases == nil else { return [] }
         let text = localized("the statistics are wrong: \(cause)", "las estadísticas son incorrectas: \(cause)")
         let fix = localized(
             "give the other installation its own Redis database in `REDIS_URL`, or stop it. "

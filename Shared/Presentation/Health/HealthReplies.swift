@@ -37,7 +37,7 @@ package struct HealthReplies: Sendable {
     static let maxRechecks = 5
     /// The codes of the findings that may be transient.
     static let transientProblems = [
-        "no_consumer", "queue_unknown", "booking_waits", "command_waits", "databases_differ",
+        "no_consumer", "queue_unknown", "booking_waits", "command_waits", "databases_differ", "replica_differs",
     ]
     /// The maximum number of replicas that are queried for each service.
     static let maxReplicas = 32

@@ -137,8 +137,8 @@ package struct HealthReport: Encodable, Sendable {
             return
         }
         let all =
-            checks.topologyFindings + checks.databaseFindings + checks.serverFindings + checks.currencyFindings
-            + checks.replicaFindings
+            checks.topologyFindings + checks.databaseFindings + checks.serverFindings + checks.sharedRedisFindings
+            + checks.settingFindings + checks.replicaFindings
             + checks.lossFindings + checks.warningFindings + checks.serviceFindings + checks.progressFindings
             + checks.waitingFindings
         let problems = all.filter { $0.level == .problem && !replies.unconfirmedProblems.contains($0.code) }

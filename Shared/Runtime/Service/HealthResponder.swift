@@ -28,6 +28,7 @@ private struct HealthResponder: Sendable {
             .map { ServiceHealth.Confirmations(count: $0.count, milliseconds: Int($0.seconds * 1_000)) }
         health.replica = replica
         health.currency = service.settings.currency.code
+        health.settings = service.settings.compared.values.merging(health.settings ?? [:]) { $1 }
         let warnings = service.health.warnings
         health.warnings = warnings.isEmpty ? nil : warnings
         let missing = service.topology.missing.all.map(\.name)

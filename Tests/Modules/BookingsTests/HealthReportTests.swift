@@ -59,6 +59,13 @@ private struct Situation {
         replies.byService[reporter, default: []].append(health)
     }
 
+    /// Gives settings to the service's first replica, which has then run on the host `pod-1` for an hour.
+    mutating func setSettings(_ settings: [String: String], of reporter: HealthReporter) {
+        replies.byService[reporter]?[0].settings = settings
+        replies.byService[reporter]?[0].replica = .init(id: "first", uptime: 3_600_000, handled: [:])
+        replies.byService[reporter]?[0].replica?.host = "pod-1"
+    }
+
     mutating func pend(_ id: String, seconds: Int) {
         replies.earlier = replies.byService[.bookingIntake]?[0]
         replies.byService[.bookingIntake]?[0].pending = Self.waiting(id, seconds: seconds)
@@ -245,6 +252,36 @@ private let cases: [Case] = [
     },
     Case("the broker has returned empty", .ok, ["broker_data_lost dead-letter"], "broker-loss.md") {
         $0.replies.byService[.deadLetter]?[0].warnings = [.init(ServiceHealth.Problem.brokerData, error: "empty")]
+    },
+    Case("another installation shares Redis", .problem, ["redis_shared stats"], "its own Redis database") {
+        // The first replica has the release 1.3, which takes that installation for lost data.
+        $0.replies.byService[.stats]?[0].rewound = Situation.now
+        $0.addReplica(of: .stats) {
+            $0.settings = [:]
+            $0.warnings = [.init(ServiceHealth.Problem.sharedRedis, error: "another installation")]
+        }
+    },
+    Case(
+        "a rollout changes a setting", .ok, ["replica_differs candy-accounting"],
+        "candy-accounting (pod-2) runs with CANDY_COST=20, but candy-accounting (pod-1) has 10"
+    ) {
+        $0.setSettings(["CANDY_COST": "10"], of: .candyAccounting)
+        $0.addReplica(of: .candyAccounting) { $0.settings = ["CANDY_COST": "20"] }
+    },
+    Case("a setting has differed for long", .problem, ["replica_differs stats"], "a different REDIS_URL than stats") {
+        $0.setSettings(["REDIS_URL": "#1"], of: .stats)
+        $0.addReplica(of: .stats) {
+            $0.replica = .init(id: "second", uptime: 900_000, handled: [:])
+            $0.settings = ["REDIS_URL": "#2"]
+        }
+    },
+    Case("one service has another time zone", .problem, ["replica_differs booking-intake"], "REPORT_TIME_ZONE=UTC") {
+        $0.setSettings(["REPORT_TIME_ZONE": "UTC"], of: .bookingIntake)
+        $0.setSettings(["REPORT_TIME_ZONE": "Europe/Madrid"], of: .stats)
+        $0.setSettings(["REPORT_TIME_ZONE": "Europe/Madrid"], of: .notifier)
+    },
+    Case("a replica of 1.3 reports no settings", .ok, []) {
+        $0.addReplica(of: .candyAccounting) { $0.settings = ["CANDY_COST": "20"] }
     },
     Case("one replica cannot use its server", .problem, ["not_ready notifier"], "notifier, 1 of 2 replicas (pod-2, ") {
         $0.addReplica(of: .notifier) { $0.dependencies = [.init("mail", problem: "refused")] }
