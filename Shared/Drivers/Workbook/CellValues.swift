@@ -3,8 +3,8 @@ import CarameloContract
 /// Converts the stored values of cells into text, according to their types and number formats.
 struct CellValues {
     let texts: SharedStringsPart
-    /// The format of each cell style, by the style's index.
-    let formats: [Workbook.Format]
+    /// The cell styles, by their index.
+    let styles: [CellStyle]
     let countsFrom1904: Bool
 
     /// Converts a cell's stored value into the text of a ``Workbook/Row``.
@@ -35,14 +35,16 @@ struct CellValues {
         }
     }
 
-    /// The format of a cell. A number format has no effect on a text.
+    /// The format in which a cell's value is shown.
     func format(_ text: String, type: String?, style: Int) -> Workbook.Format {
-        let styled = formats.indices.contains(style) ? formats[style] : Workbook.Format()
-        if type == nil || type == "n" { return styled }
-        var format = Workbook.Format()
-        let isStruckSharedString = type == "s" && Int(text).map(texts.struck.contains) == true
-        format.isStruck = styled.isStruck || isStruckSharedString
-        format.isDate = type == "d"
+        let style = styles.indices.contains(style) ? styles[style] : CellStyle(code: FormatCode(builtIn: 0))
+        var format = style.code.textFormat
+        if type == nil || type == "n" { format = style.code.format(of: Double(text) ?? 1) }
+        if type == "d" {
+            format.isDate = true
+            format.annotation = style.code.possibleAnnotation
+        }
+        format.isStruck = style.isStruck || (type == "s" && Int(text).map(texts.struck.contains) == true)
         return format
     }
 

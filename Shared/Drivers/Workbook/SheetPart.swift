@@ -2,9 +2,10 @@
 final class SheetPart: XMLPart {
     /// The row limit is Excel's. The column limit is ours, and cells beyond it are ignored.
     private static let maximumRow = 1_048_576
-    private static let maximumColumns = 256
+    static let maximumColumns = 256
 
     private let values: CellValues
+    private let conditional: ConditionalFormatsPart
     /// The last row of each merged range, keyed by the range's first cell.
     private let merges: [CellReference: Int]
     /// The merged ranges that may extend into the current row, keyed by column. Each of their rows repeats the value.
@@ -22,7 +23,10 @@ final class SheetPart: XMLPart {
     /// The number of non-empty rows that are hidden, for example by a filter.
     private(set) var hiddenRows = 0
 
-    init(_ path: String, values: CellValues, merges: [CellReference: Int]) throws(WorkbookError) {
+    init(_ path: String, values: CellValues, merges: [CellReference: Int], conditional: ConditionalFormatsPart)
+        throws(WorkbookError)
+    {
+        self.conditional = conditional
         self.values = values
         self.merges = merges
         try super.init(path)
@@ -76,6 +80,7 @@ final class SheetPart: XMLPart {
         guard !stored.isEmpty || isMissing, column <= Self.maximumColumns else { return }
         let text = isMissing ? "#CALC!" : try values.text(stored, type: type, style: style)
         var format = values.format(stored, type: type, style: style)
+        if let annotation = conditional.annotation(column: column, row: row) { format.annotation = annotation }
         if hasStruckRun { format.isStruck = true }
         set(column, text, format)
         if let lastRow = merges[CellReference(column: column, row: row)] {

@@ -24,6 +24,7 @@ package final class Workbook {
     /// The path of each sheet in the archive, keyed by the sheet's name.
     private var paths: [String: String] = [:]
     private let values: CellValues
+    private let conditionalAnnotations: [Int: TimeAnnotation]
     private var rows: SheetPart?
 
     /// The fraction of the current sheet that has been read, from 0 to 1.
@@ -50,10 +51,11 @@ package final class Workbook {
         try links.read(from: archive)
 
         let styles = try StylesPart(links.first(ofType: "/styles") ?? "xl/styles.xml")
-        try styles.read(from: archive)
+        try styles.read(from: archive, upTo: 32 << 20)
         let texts = try SharedStringsPart(links.first(ofType: "/sharedStrings") ?? "xl/sharedStrings.xml")
         try texts.read(from: archive, upTo: .max)
-        values = CellValues(texts: texts, formats: styles.formats, countsFrom1904: contents.countsFrom1904)
+        values = CellValues(texts: texts, styles: styles.styles, countsFrom1904: contents.countsFrom1904)
+        conditionalAnnotations = styles.conditionalAnnotations
 
         visibleSheets = contents.sheets.filter(\.isVisible).map(\.name)
         hiddenSheets = contents.sheets.filter { !$0.isVisible }.map(\.name)
@@ -70,8 +72,10 @@ package final class Workbook {
         }
         guard let path = paths[name] else { throw .damaged("the sheet '\(name)'") }
         let merges = try MergesPart.lastRows(of: path, in: archive)
+        let conditional = try ConditionalFormatsPart(path, annotations: conditionalAnnotations)
+        if !conditionalAnnotations.isEmpty { try conditional.read(from: archive, upTo: .max) }
         guard try archive.open(path) else { throw .damaged("the sheet '\(name)'") }
-        rows = try SheetPart(path, values: values, merges: merges)
+        rows = try SheetPart(path, values: values, merges: merges, conditional: conditional)
         sheet = name
     }
 

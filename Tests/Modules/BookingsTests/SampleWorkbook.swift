@@ -15,6 +15,8 @@ struct SampleWorkbook {
     var struckStyles: Set<Int> = []
     /// The merged ranges of each sheet, such as `A2:A4`.
     var merges: [String] = []
+    /// A range of each sheet, and the `numFmt` element that conditional formatting applies to the range.
+    var conditionalFormat: (range: String, format: String)?
     /// The path separator in the names of the archive's entries.
     var slash = "/"
     var properties = ""
@@ -54,17 +56,21 @@ struct SampleWorkbook {
         }
         let fonts = "<fonts><font><strike val=\"0\"/></font><font><strike/></font></fonts>"
         let merged = merges.map { "<mergeCell ref=\"\($0)\"/>" }.joined()
+        let differential = conditionalFormat.map { "<dxfs><dxf/><dxf>\($0.format)</dxf></dxfs>" } ?? ""
+        let rules = conditionalFormat.map {
+            "<conditionalFormatting sqref=\"\($0.range)\"><cfRule dxfId=\"1\"/></conditionalFormatting>"
+        }
         parts.append(
             (
                 "xl/styles.xml",
                 "<styleSheet \(Self.main)><numFmts>\(formats)</numFmts>\(fonts)"
-                    + "<cellXfs>\(styles.joined())</cellXfs></styleSheet>"
+                    + "<cellXfs>\(styles.joined())</cellXfs>\(differential)</styleSheet>"
             ))
         for (index, sheet) in sheets.enumerated() {
             parts.append(
                 (
                     "xl/worksheets/sheet\(index).xml",
-                    "<worksheet \(Self.main)><sheetData>\(sheet.rows)</sheetData>\(merged)</worksheet>"
+                    "<worksheet \(Self.main)><sheetData>\(sheet.rows)</sheetData>\(merged)\(rules ?? "")</worksheet>"
                 ))
         }
         return parts

@@ -18,7 +18,7 @@ struct TimetableTimeReader {
 
     /// - Parameter departure: nil while the departure itself is read.
     mutating func time(_ column: TimetableColumn, departure: Timestamp?) throws(TimetableRemark) -> Timestamp {
-        var text = shownText(column)
+        var text = try shownText(column)
         let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
         let statedDay = try day(in: dateColumn)
         let departureDay = departure.map { (row.units.zones[column] ?? airports.origin.shownClock).day(of: $0) }
@@ -62,11 +62,20 @@ struct TimetableTimeReader {
     }
 
     /// A cell's text, with the parts that only its number format shows.
-    private func shownText(_ column: TimetableColumn) -> String {
+    private func shownText(_ column: TimetableColumn) throws(TimetableRemark) -> String {
         let text = row[column] ?? ""
-        guard let format = row.formats[column], format.showsTime, !text.isEmpty else { return text }
-        let changesMeaning = format.timeSuffix.wholeMatch(of: /\(?(Z|UTC|GMT)? ?([+-]\d[\d:]*)?\)?/) != nil
-        let suffix = changesMeaning && !format.timeSuffix.isEmpty ? " " + format.timeSuffix : ""
+        guard let format = row.formats[column], !text.isEmpty else { return text }
+        var suffix = ""
+        if let annotation = format.annotation {
+            suffix = " " + annotation.text.uppercased()
+            let isZoneOrDayMark = suffix.wholeMatch(of: /\s\(?(Z|UTC|GMT)? ?([+-]\d[\d:]*)?\)?/) != nil
+            // Beside a date that the cell does not show, `+1` would be taken for an offset.
+            let hidesDate = format.showsTime && !format.isDate && Day(String(text.prefix(10))) != nil
+            guard annotation.isSuffix, isZoneOrDayMark, !hidesDate || suffix.contains(where: \.isLetter) else {
+                throw remark(column, annotation.problem)
+            }
+        }
+        guard format.showsTime else { return text + suffix }
         // The workbook reader omits the time at midnight.
         if Day(text) != nil { return text + " 00:00" + suffix }
         // An arrival at 26:45 is at 2:45 on the day after the departure.
@@ -132,6 +141,7 @@ struct TimetableTimeReader {
     /// The day in a date column; nil if the column is missing or the cell is empty.
     private func day(in column: TimetableColumn?) throws(TimetableRemark) -> Day? {
         guard let column, let text = row[column], !text.isEmpty, !text.isPlaceholder else { return nil }
+        if let annotation = row.formats[column]?.annotation { throw remark(column, annotation.problem) }
         switch date(plainDate(text, column), column) {
         case .day(let day): return day
         case .ambiguous, .twoDigitYear: throw remark(column, "is ambiguous: add --dates dmy or --dates mdy")

@@ -38,6 +38,11 @@ struct CellReader {
         if field.isContact, row.formats[column.index]?.isStruck == true, rules.options.struck != .keep { return .other }
         let literal = row.literals[column.index]
         if field.isAmount { return amount(text, of: field, column, in: row, &problems) }
+        if field.kind == .time, let annotation = row.formats[column.index]?.annotation,
+            !isRedundant(annotation, to: text, in: column)
+        {
+            problems.append("\(field.name) \(text.shown) \(annotation.problem)")
+        }
         switch (field, literal) {
         case (_, .list): return .other
         case (_, .flag): return .flag(text == "true")
@@ -51,6 +56,16 @@ struct CellReader {
         case (.text, _) where layout.table.header.isJSON: return .text(row.cells[column.index].repaired)
         default: return .text(field.kind == .time ? time(text, of: field, column, &problems) : text)
         }
+    }
+
+    /// Whether a number format only repeats the zone that the heading or `--time-zone` names.
+    private func isRedundant(_ annotation: TimeAnnotation, to text: String, in column: Layout.Column) -> Bool {
+        // A bare `+1` may mean the next day.
+        guard annotation.text.contains(where: \.isLetter), let stated = zones[column.index] ?? rules.zone,
+            let shown = LocalClock(typed: annotation.text.filter { !"()".contains($0) }),
+            case .time(let time) = ImportTime(text, order: column.heading.unit.order ?? rules.options.dates)
+        else { return false }
+        return shown.offset(at: time) == stated.offset(at: time)
     }
 
     private func age(_ text: String, _ column: Layout.Column) -> FieldValue {
@@ -151,4 +166,12 @@ extension Layout {
 
     /// The scale of a column's amounts; nil if neither `--amounts` nor the heading states a scale.
     func scale(of column: Column) -> AmountScale? { isReport ? .units : rules.scale ?? column.heading.unit.scale }
+}
+
+extension TimeAnnotation {
+    /// The reason why a date or a time with this annotation is refused.
+    var problem: String {
+        "has a number format with \(text.shown), which may mean another day or zone: remove that text from the "
+            + "format, and state a zone in the heading or with --time-zone"
+    }
 }
