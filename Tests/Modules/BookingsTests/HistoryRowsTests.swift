@@ -38,8 +38,8 @@ import Testing
         #expect(records[0].request.passengerAge == 7 && records[0].request.hasPet)
         #expect(records[0].confirmedAt == Timestamp("2025-12-01T17:00:00Z"))
         #expect(records[0].price == Price(baseFare: 32_000_000, discount: 0, tax: 800_000, petTax: 4_000_000))
-        // Another import of the file must get the same ids, in every later version.
-        #expect(records[0].request.requestID == "history-b7198b30c03e592aca9fff28f5631825")
+        // Another import of the file must recognise the ids of earlier releases.
+        #expect(found.formerIDs[0] == "history-b7198b30c03e592aca9fff28f5631825")
     }
 
     /// In JSON amounts are in hundredths, as in messages.

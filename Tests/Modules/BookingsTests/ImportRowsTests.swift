@@ -14,9 +14,10 @@ import Testing
         try await read(lines, "--doubles", "--batch", batch).ids
     }
 
-    /// A file that is imported again after an upgrade must get the same ids, or every row would be booked twice.
-    @Test func idsNeverChange() async throws {
-        let ids = try await ids(["{\(ana)}", "{\(ana)}", "{\(ana),\"has_pet\":true,\"flight_id\":\"F1\"}"])
+    /// A file that is imported again after an upgrade is recognised by these ids, or every row would be booked twice.
+    @Test func formerIDsNeverChange() async throws {
+        let lines = ["{\(ana)}", "{\(ana)}", "{\(ana),\"has_pet\":true,\"flight_id\":\"F1\"}"]
+        let ids = try await read(lines, "--doubles").formerIDs
         #expect(
             ids == [
                 "import-a35f6a440f479b7d24508bca1457238c", "import-e6d898b0a7479b826591df4ad7db176d",
@@ -84,12 +85,13 @@ import Testing
             ),
         ] as [(String, String, String)])
     func idsMatchAnEarlierRelease(id: String, options: String, text: String) async throws {
-        #expect(try await SampleList(Array(text.utf8), options.split(separator: " ").map(String.init)).ids == [id])
+        #expect(
+            try await SampleList(Array(text.utf8), options.split(separator: " ").map(String.init)).formerIDs == [id])
     }
 
     /// The expected ids come from the first release.
     @Test func idsOfTablesNeverChange() async throws {
-        let ids = try await ids(
+        let ids = try await read(
             [
                 "passenger_name,passenger_age,email,destination,has_pet,has_promotion,flight_id,expires_at",
                 "Irma Gil,34,irma@example.com,Cali,,,,",
@@ -98,7 +100,8 @@ import Testing
                 "Irma Gil,34,irma@example.com,Cali,,,,",
                 "Łukasz Nowak,61,l@example.com,Medellín,yes,true,,2026-11-21T05:00:00-05:00",
                 "李 娜,0,li@example.com,Leticia,false,0,,",
-            ])
+            ], "--doubles"
+        ).formerIDs
         #expect(
             ids == [
                 "import-a572746817e6d9c562e250997e0fa717", "import-b71e75ab6935535ec7c947e586bde0be",

@@ -62,6 +62,10 @@ struct SampleList {
     var rows: [ImportRow] { items.compactMap { if case .row(let row) = $0 { row } else { nil } } }
     var requests: [BookingRequest] { rows.map(\.request) }
     var ids: [String] { requests.map(\.requestID) }
+    /// The ids that release 1.3 generated for the rows.
+    var formerIDs: [String] {
+        rows.compactMap(\.identity).map { $0.id($0.formerHash(destination: $0.typedDestination)) }
+    }
     var names: [String] { requests.map(\.passengerName) }
     var notes: String { list.notes.joined(separator: "; ") }
 

@@ -29,8 +29,9 @@ struct Import: AsyncParsableCommand {
 
             Every row is checked before it is sent. Valid rows are sent, and rows with a problem are listed. To \
             resume an interrupted import, run it again: nothing is booked twice. A row without request_id gets an id \
-            derived from its contents, so the same file always has the same ids, and equal rows of different files are \
-            one request. --batch distinguishes such rows, for example for a list that is booked each week.
+            derived from its contents, regardless of accents, letter case and spaces in the name and the destination. \
+            Equal rows of different files are therefore one request. --batch distinguishes such rows, for example for a \
+            list that is booked each week.
 
             A row that equals another in the file, or resembles an earlier booking, is listed and not sent: it may be \
             a duplicate or a correction. --doubles books such rows as well.

@@ -99,7 +99,7 @@ struct ImportRun: Sendable {
         while let items = try await checked.next() {
             await state.recordProgress(checked.fractionRead)
             var sendable = await state.take(items)
-            await validator.holdBackDuplicates(&sendable, of: &checked.rows, state)
+            await validator.holdBackDuplicates(&sendable, of: &checked, state)
             try await use(sendable)
         }
     }

@@ -17,7 +17,9 @@ struct ImportValidator: Sendable {
         self.file = file
         self.client = client
         timeout = min(command.broker.timeout, .seconds(5))
-        lookup = if let client { await ImportLookup(client, timeout: timeout) } else { ImportLookup() }
+        // Only `--no-wait` continues without the destinations.
+        let wait = command.noWait ? timeout : command.broker.timeout
+        lookup = if let client { await ImportLookup(client, timeout: wait) } else { ImportLookup() }
     }
 
     /// Infers the role of each column. On a terminal, the user reviews the result and answers questions.
@@ -49,22 +51,28 @@ struct ImportValidator: Sendable {
         rows.lookup = lookup
         let reader = try await ListReader(file, list, isLastPass: isLastPass)
         var checked = CheckedRows(reader, rows, hasGroups: command.groups, client, timeout: timeout)
-        if isLastPass, let client {
-            checked.earlierImports = EarlierImports(
-                client: client, timeout: command.broker.timeout, retriesRejected: command.rejected)
+        guard isLastPass, let client else { return checked }
+        if command.noWait, !lookup.hasDestinations {
+            file.printNotes([
+                "booking-intake has not answered, so rows that release 1.3 or earlier imported are not recognised"
+            ])
+        } else {
+            let search = RowSearch(
+                client: client, lookup: lookup, timeout: command.broker.timeout, retriesRejected: command.rejected)
+            checked.earlierImports = EarlierImports(search)
         }
         return checked
     }
 
     /// Removes possible duplicates of earlier bookings from `rows`, and reports them. The check is skipped if the user
     /// has declared the rows to be new, for example with `--batch`.
-    func holdBackDuplicates(_ rows: inout [ImportRow], of fileRows: inout ImportRows, _ state: ImportState) async {
-        guard let client, !fileRows.allowsDuplicates, command.batch.isEmpty, !command.rejected,
-            fileRows.lookup.mayQuerySimilar
+    func holdBackDuplicates(_ rows: inout [ImportRow], of checked: inout CheckedRows, _ state: ImportState) async {
+        guard let client, !checked.rows.allowsDuplicates, command.batch.isEmpty, !command.rejected,
+            checked.rows.lookup.mayQuerySimilar
         else { return }
-        let candidates = rows.filter { !$0.hasOwnID && $0.groupID == nil }
-        let found = await fileRows.lookup.bookings(like: candidates, from: client, timeout: timeout)
-        if !fileRows.lookup.mayQuerySimilar {
+        let candidates = rows.filter { !$0.hasOwnID && !$0.isStored && $0.groupID == nil }
+        let found = await checked.rows.lookup.bookings(like: candidates, from: client, timeout: timeout)
+        if !checked.rows.lookup.mayQuerySimilar {
             file.printNotes(["this user may not search earlier bookings, so rows are not compared with them"])
         }
         if found.isEmpty { return }
@@ -75,7 +83,7 @@ struct ImportValidator: Sendable {
             // A similar booking is not a duplicate if it comes from another row of this file (twins, for example), or
             // if an earlier import has booked this same row.
             let isBooked = similar.contains { ImportHash.isRetry($0.requestID, of: id) }
-            let matches = isBooked ? [] : similar.filter { !fileRows.hasGenerated(id: $0.requestID) }
+            let matches = isBooked ? [] : similar.filter { !checked.hasRow(withID: $0.requestID) }
             if let match = await firstInScope(among: matches, client) {
                 await state.holdBack(row, "like booking \(match.bookingNumber) of \(match.passengerName.shown)")
             } else {

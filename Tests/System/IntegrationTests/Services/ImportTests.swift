@@ -94,7 +94,7 @@ struct ImportTests {
             }
             let sale =
                 "Localizador;Fecha;Pasajero;Edad;Correo;Destino;Total\nK7;2025-10-06;Ana Gómez;34;a@x.co;Leticia;442800\n"
-            for (text, recorded) in [(sale, 1), (sale.replacing("ó", with: "o"), 0)] {
+            for (text, recorded) in [(sale, 1), (sale.replacing("Gómez", with: "Gomez Ruiz"), 0)] {
                 try await with(text, ".csv") { file in
                     let (_, summary, _) = try await runImport(["--history", file], system)
                     #expect((summary["recorded"] as? Int, summary["doubles"] as? Int) == (recorded, 1 - recorded))

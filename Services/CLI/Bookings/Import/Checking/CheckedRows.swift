@@ -24,6 +24,9 @@ struct CheckedRows {
         self.timeout = timeout
     }
 
+    /// Whether a request id belongs to a row that has been read.
+    func hasRow(withID id: String) -> Bool { rows.hasGenerated(id: id) || earlierImports?.hasMatched(id: id) == true }
+
     /// Returns the next batch, which may be empty. Returns nil at the end of the file, or if the task is cancelled.
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
         let records = try await reader.next()
@@ -38,7 +41,7 @@ struct CheckedRows {
                 Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
         }
         var checked = records.map { rows.take($0) }
-        try await earlierImports?.match(&checked)
+        try await earlierImports?.match(&checked, of: records)
         var items: [ImportItem] = []
         for (record, item) in zip(records, checked) {
             if groups == nil {

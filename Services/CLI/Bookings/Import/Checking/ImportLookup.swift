@@ -4,9 +4,11 @@ import CarameloTime
 
 /// Looks up what an import needs from the services: destinations, departures and possible duplicates.
 struct ImportLookup: Sendable {
-    /// The registered destinations by folded name.
+    /// The registered destinations by the normal form of their names.
     private let destinations: [String: [String]]
     private let names: Set<String>
+    /// Whether the services have reported the destinations.
+    private(set) var hasDestinations = false
     private var departures: [String: Day?] = [:]
     /// False after a query has failed. No further queries are sent, because each would wait for its timeout.
     private var isAvailable = false
@@ -28,13 +30,14 @@ struct ImportLookup: Sendable {
         isAvailable = reply != nil
         if case .answered(let list) = reply {
             Installation.current.adopt(list)
+            hasDestinations = true
         } else {
             Installation.current.recordMissingReply()
         }
         today = Day(inImport: .now)
         let all = if case .answered(let list) = reply { list.destinations.map(\.destination) } else { [String]() }
         names = Set(all)
-        destinations = Dictionary(grouping: all, by: \.folded)
+        destinations = Dictionary(grouping: all, by: \.normalForm)
     }
 
     /// Fetches the departure of each flight that is not known yet.
@@ -78,13 +81,29 @@ struct ImportLookup: Sendable {
 
     /// The registered name of a destination: `san andres` is San Andrés.
     func destination(_ name: String) -> String {
-        guard !names.contains(name), var found = destinations[name.folded] else { return name }
+        guard !names.contains(name), var found = destinations[name.normalForm] else { return name }
+        // Among several spellings, the accents decide.
+        func letters(_ text: String) -> String { text.lowercased().filter { $0.isLetter || $0.isNumber } }
         if found.count > 1 { found.removeAll { $0.foldedForIDs != name.foldedForIDs } }
+        if found.count > 1 { found.removeAll { letters($0) != letters(name) } }
         return found.count == 1 ? found[0] : name
     }
 
-    /// The registered names that differ from a name only in case, accents or punctuation.
-    func otherSpellings(of name: String) -> [String] { destinations[name.folded]?.filter { $0 != name } ?? [] }
+    func isRegistered(_ name: String) -> Bool { names.contains(name) }
+
+    /// The registered destinations that a name may mean.
+    func meanings(of name: String) -> [String] { isRegistered(name) ? [name] : destinations[name.normalForm] ?? [] }
+
+    /// Whether a registered name differs from this name only in case, accents or punctuation.
+    func hasOtherSpelling(of name: String) -> Bool { destinations[name.normalForm]?.contains { $0 != name } ?? false }
+
+    /// Whether the name is registered, and so is a *namesake*: another destination with the same normal form.
+    func hasNamesake(_ name: String) -> Bool { isRegistered(name) && hasOtherSpelling(of: name) }
+
+    func areNamesakes(_ name: String, _ other: String?) -> Bool {
+        guard let other, other != name else { return false }
+        return isRegistered(name) && isRegistered(other) && name.normalForm == other.normalForm
+    }
 
     /// The day on which a flight departs; nil if the flight has not been fetched or was not found.
     func departure(_ flight: String) -> Day? { departures[flight] ?? nil }

@@ -15,15 +15,20 @@ struct ImportRow: Sendable {
     /// The invalid contact values that were dropped from the request, for the report.
     var ignored: [String] = []
 
-    /// The ids under which an earlier import may have stored the row with another spelling of its destination, in order
-    /// of preference. Empty if no other spelling is registered.
+    /// The source of a generated id; nil if the id comes from the file.
+    var identity: RowIdentity?
+    /// For an id from the file: the ids under which an earlier import may have stored the row in another spelling, in
+    /// order of preference.
     var possibleIDs: [String] = []
+    /// Whether an earlier import has stored the request, so that only its outcome is needed.
+    var isStored = false
 
     /// The same row with a generated id.
     func renamed(_ requestID: String) -> ImportRow {
         var row = self
         row.request.requestID = requestID
         row.hasOwnID = false
+        row.isStored = false
         return row
     }
 
@@ -44,4 +49,12 @@ enum ImportItem: Sendable {
     case problem(ImportRecord, String)
     /// The row was not validated, because its ``ImportRecord/disposition`` already excludes it.
     case excluded(ImportRecord)
+
+    /// The row, if it is valid and has an id that no earlier line has.
+    var validRow: ImportRow? {
+        switch self {
+        case .row(let row), .duplicate(let row, _): row
+        case .repeated, .problem, .excluded: nil
+        }
+    }
 }

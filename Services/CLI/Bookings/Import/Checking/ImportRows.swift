@@ -2,11 +2,10 @@ import CarameloContract
 
 /// Validates and deduplicates rows before anything is sent, and generates missing ids.
 ///
-/// A generated id is `import-` (or `history-` with `--history`) plus an ``ImportHash`` of the row's contents and of the
-/// number of equal rows before it. The destination counts as it is typed. So a file always gets the same ids, and
-/// importing it again resumes the import without booking anything twice.
+/// A generated id depends only on the row's ``RowIdentity``. So importing a file again, even in another spelling,
+/// resumes the import without booking anything twice.
 ///
-/// Finding duplicates and reused ids takes about 45 bytes per row.
+/// Finding duplicates and reused ids takes about 55 bytes per row.
 struct ImportRows {
     private struct FirstUse {
         /// The content hash, truncated to save memory. That is enough, because only rows with the same id are compared.
@@ -28,14 +27,15 @@ struct ImportRows {
     private let sharesIDs: Bool
     private struct EqualRows {
         let line: UInt32
+        /// The hash of the first row's spelling, truncated to save memory.
+        let spelling: UInt32
         var count: UInt32
     }
     /// The first line and the count of each set of equal rows, keyed by the hash in the id of the first row. The
     /// dictionary is sharded by ``ImportHash/shard``, because a dictionary is copied whenever it grows.
     private var equalRows = [[ImportHash: EqualRows]](repeating: [:], count: ImportHash.shardCount)
-
-    /// The hashes in all ``ImportRow/possibleIDs``.
-    private var respelled: Set<ImportHash> = []
+    /// The number of rows with each spelling, without the first row of each set of equal rows.
+    private var repeatedSpellings: [ImportHash: Int] = [:]
     /// The first use of each id that the file supplies.
     private var firstUses = [[ImportHash: FirstUse]](repeating: [:], count: ImportHash.shardCount)
 
@@ -68,48 +68,43 @@ struct ImportRows {
             row.pastSale = sale?.sale
             row.addContact(from: values)
             let typed = values.text(.destination).cleaned
-            guard hasOwnID else { return assignID(to: row, typedDestination: typed, birthDate: birthDate) }
-            let item = checkID(row, record)
-            guard case .row(var checked) = item, !lookup.otherSpellings(of: typed).isEmpty else { return item }
-            checked.possibleIDs = [checked.request.requestID]
-            return .row(checked)
+            guard hasOwnID else {
+                let identity = RowIdentity(
+                    request: request, typedDestination: typed, birthDate: birthDate, sale: row.pastSale, batch: batch)
+                return assignID(to: row, identity)
+            }
+            if lookup.hasOtherSpelling(of: typed) { row.possibleIDs = [id] }
+            return checkID(row, record)
         } catch {
             return .problem(record, "\(error.detail), not \(id.shown)")
         }
     }
 
     /// Generates the id of a row that has none, and detects duplicates of earlier rows.
-    private mutating func assignID(to row: ImportRow, typedDestination: String, birthDate: Day?) -> ImportItem {
-        func hash(_ destination: String, equalRows count: UInt32) -> ImportHash {
-            var request = row.request
-            request.destination = destination
-            var hash = request.importHash(batch: batch, birthDate: birthDate)
-            row.pastSale?.add(to: &hash)
-            hash.add(Int(count))
-            return hash
-        }
-        let first = hash(row.request.destination, equalRows: 0)
+    private mutating func assignID(to row: ImportRow, _ identity: RowIdentity) -> ImportItem {
+        let destination = row.request.destination
+        let namesake = lookup.hasNamesake(destination) ? destination : nil
+        let first = identity.hash(namesake: namesake)
+        let spelling = identity.formerHash(destination: destination)
+        let shortSpelling = UInt32(truncatingIfNeeded: spelling.hashValue)
         let earlier = equalRows[first.shard][first]
-        let count = earlier?.count ?? 0
-        equalRows[first.shard][first] = EqualRows(
-            line: earlier?.line ?? UInt32(clamping: row.location.line), count: count + 1)
-        // Releases up to 1.2 hashed the registered spelling, if they found one.
-        let hashes = (lookup.otherSpellings(of: typedDestination) + [typedDestination]).map {
-            hash($0, equalRows: count)
+        var identity = identity
+        if let earlier {
+            identity.rank = Int(earlier.count)
+            identity.formerRank = repeatedSpellings[spelling, default: 0] + (earlier.spelling == shortSpelling ? 1 : 0)
+            repeatedSpellings[spelling, default: 0] += 1
         }
-        let ids = hashes.map { (isHistory ? "history-" : "import-") + $0.digits }
-        var identified = row.renamed(ids[ids.count - 1])
-        if ids.count > 1 {
-            identified.possibleIDs = ids
-            respelled.formUnion(hashes)
-        }
+        let line = UInt32(clamping: row.location.line)
+        equalRows[first.shard][first, default: EqualRows(line: line, spelling: shortSpelling, count: 0)].count += 1
+        var identified = row.renamed(identity.id(earlier == nil ? first : identity.hash(namesake: namesake)))
+        identified.identity = identity
         guard let earlier, !allowsDuplicates else { return .row(identified) }
         return .duplicate(identified, firstLine: Int(earlier.line))
     }
 
     /// Whether this import has generated the id for an earlier row. Of several equal rows, only the first counts.
     func hasGenerated(id requestID: String) -> Bool {
-        ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil || respelled.contains($0) } ?? false
+        ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil } ?? false
     }
 
     /// Compares a row with the first row that has the same id.
@@ -118,7 +113,7 @@ struct ImportRows {
         var hash = ImportHash()
         hash.add(id)
         var name = ImportHash()
-        if sharesIDs { name.add(row.request.passengerName.foldedForIDs) }
+        if sharesIDs { name.add(row.request.passengerName.normalForm) }
         let use = FirstUse(
             contents: UInt32(truncatingIfNeeded: row.record?.contentHash ?? row.request.contentHash),
             name: UInt32(truncatingIfNeeded: name.value), line: UInt32(clamping: row.location.line))
@@ -132,6 +127,13 @@ struct ImportRows {
         }
         // A second passenger shares the booking number, so a hash of the name is appended. An id has at most 64
         // characters.
-        return checkID(row.renamed("\(id.prefix(55))-\(name.digits.suffix(8))"), record)
+        func sharedID(_ name: ImportHash) -> String { "\(id.prefix(55))-\(name.digits.suffix(8))" }
+        var renamed = row.renamed(sharedID(name))
+        var formerName = ImportHash()
+        formerName.add(row.request.passengerName.foldedForIDs)
+        if formerName != name || !row.possibleIDs.isEmpty {
+            renamed.possibleIDs = [sharedID(name), sharedID(formerName)].distinct
+        }
+        return checkID(renamed, record)
     }
 }

@@ -66,8 +66,8 @@ extension String {
     /// The text in a form for comparisons that ignore case, accents and punctuation. See `Text.folded(_:)`.
     var folded: String { Text.folded(self) }
 
-    /// Like ``folded``, but removes only the accents of Spanish and Portuguese. Stored request ids are derived from
-    /// this form, so it must never change.
+    /// Like ``folded``, but removes only the accents of Spanish and Portuguese. Releases up to 1.3 derived request
+    /// ids from this form, so it must never change.
     var foldedForIDs: String {
         Text.nfc(self).unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }
             .map(\.properties.lowercaseMapping)

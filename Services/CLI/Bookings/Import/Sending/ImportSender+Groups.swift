@@ -7,6 +7,7 @@ extension ImportSender {
     /// The outcomes arrive as events, as for single rows. The reply is used only if it is a refusal.
     func sendGroup(_ rows: [ImportRow]) async -> Result<Void, ImportFailure> {
         await state.send(rows)
+        if rows.allSatisfy(\.isStored) { return .success(await state.confirm(rows)) }
         do throws(ClientError) {
             let name = rows[0].groupID ?? ""
             // If the group's name is a valid id, it becomes the group id, so that users can cancel the group by that

@@ -72,7 +72,7 @@ struct ImportSender {
             }
             await state.send(batch)
             group.addTask { [client, state, timeout] in
-                let messages = batch.map { row in
+                let messages = batch.filter { !$0.isStored }.map { row in
                     ClientMessage(
                         RoutingKey.bookingRequest, JSON.encode(row.request), messageID: row.request.requestID)
                 }
