@@ -112,7 +112,8 @@ declare_long_tests() {
     part long diagnosis release root,tests,chaos "The diagnosis of every fault" test_diagnosis all
     part long chaos release alerts "The alerts in all other outages" long_python_tests Alerts
     part long replicas release tests "Slow and misconfigured replicas" with_servers swift_tests "$(tests_in Replicas)"
-    part long mails release examples "Mails despite a wrong clock or a refusing server" long_python_tests Checkout
+    part long mails release examples "Mails despite a wrong clock or a refusing server, and repeated imports" \
+        long_python_tests Checkout
     part long relays release root,pika,relays "A cancelled flight through Exim and Postfix" python_tests Relays
     part long cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
     part long cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
