@@ -25,7 +25,7 @@ final class CommandInbox: MessageStore {
     let capacity = InboxCapacity()
     /// Is signalled when commands have begun to wait.
     let waiting = Signal()
-    private let outpaced = Locked(false)
+    let precedence = Precedence()
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
     /// The time until which this replica is assumed to be moving a backlog from the broker into the inbox.
     private let backlogEnd = Locked(ContinuousClock.now)
@@ -36,12 +36,7 @@ final class CommandInbox: MessageStore {
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
 
-    /// Whether ``ConsumerRegistry`` knows a much faster replica, which gets the first chance at the leases and at
-    /// each command.
-    var isOutpaced: Bool {
-        get { outpaced.withLock { $0 } }
-        set { outpaced.withLock { $0 = newValue } }
-    }
+    var isOutpaced: Bool { precedence.isOutpaced }
 
     init(outbox: Outbox, parser: CommandParser, failoverTime: Duration) {
         self.outbox = outbox

@@ -41,7 +41,7 @@ actor ConsumerRegistry {
         if let slowness, slowness > 0 { hasFasterReplica = try await hasReplica(fasterThan: slowness, besides: ids) }
         let since = fasterReplicaSince ?? start
         fasterReplicaSince = hasFasterReplica ? since : nil
-        inbox.isOutpaced = hasFasterReplica && .now - since >= Self.minLead
+        inbox.precedence.isOutpaced = hasFasterReplica && .now - since >= Self.minLead
     }
 
     /// Whether another replica has recently reported no delay, or a grade that is lower by two. A smaller difference

@@ -48,10 +48,6 @@ final class InboxClaims: Sendable {
     /// that crashes the process.
     private static let maxStartsInBatch = 2
 
-    /// Whether a command has been due so briefly that a slow replica leaves it to a faster replica.
-    private static let isNew: PostgresStatement =
-        "greatest(stored_at, not_before) BETWEEN \(ago: .seconds(2)) AND clock_timestamp() + interval '1 ms'"
-
     /// The expiry time of a claim that is made now.
     static let end: PostgresStatement = "clock_timestamp() + interval '2 seconds'"
     /// The SET list that releases a claim without counting it as a start.
@@ -87,13 +83,10 @@ final class InboxClaims: Sendable {
     /// - Parameters:
     ///   - takesSuspects: whether to claim commands that may have crashed a process. Only one executor in each replica
     ///     does so, so that a crash counts against only one suspect.
-    ///   - isOutpaced: whether to leave the commands that have just become due to a faster replica.
     ///   - work: receives the commands in the order of their numbers, and returns cursors for the commands that have
     ///     become claimable.
     /// - Returns: false if no publisher has claimable commands.
-    func withBatch(takesSuspects: Bool, isOutpaced: Bool, _ work: ([InboxEntry]) async throws -> [ClaimCursor])
-        async throws -> Bool
-    {
+    func withBatch(takesSuspects: Bool, _ work: ([InboxEntry]) async throws -> [ClaimCursor]) async throws -> Bool {
         try await releaseInterrupted()
         let (cursors, held) = state.withLock { state in
             let publishers = state.order.prefix(Self.batch.publishers)
@@ -101,7 +94,7 @@ final class InboxClaims: Sendable {
             return (publishers.map { ($0, state.firstNumbers.removeValue(forKey: $0) ?? 0) }, Array(state.held))
         }
         if cursors.isEmpty { return false }
-        let entries = try await claim(cursors, except: held, takesSuspects: takesSuspects, isOutpaced: isOutpaced)
+        let entries = try await claim(cursors, except: held, takesSuspects: takesSuspects)
         let numbers = entries.map(\.number)
         state.withLock { $0.held.formUnion(numbers) }
         do {
@@ -129,9 +122,7 @@ final class InboxClaims: Sendable {
     }
 
     /// Claims an equal share of the batch for each publisher. A publisher with further commands is queued again.
-    private func claim(
-        _ cursors: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool, isOutpaced: Bool
-    )
+    private func claim(_ cursors: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool)
         async throws -> [InboxEntry]
     {
         let share = PostgresBinding(.int(Self.batch.commands / cursors.count))
@@ -149,7 +140,6 @@ final class InboxClaims: Sendable {
                         WHERE (publisher, number) >= (t.name, t.first) AND publisher <= t.name
                             AND \(Self.isClaimable) AND number <> ALL(\(held)::bigint[])
                             AND (\(takesSuspects)::boolean OR starts < \(constant: Self.maxStartsInBatch))
-                            AND NOT (\(isOutpaced)::boolean AND \(Self.isNew))
                             AND (publisher = '' OR (number > \(InboxLabel.firstMissing)) IS NOT TRUE)
                         ORDER BY publisher, number LIMIT \(share)::bigint + 1 FOR NO KEY UPDATE SKIP LOCKED) i
                 ), ranked AS (

@@ -9,15 +9,15 @@ struct InboxExecutor: Sendable {
     let sale: SaleSettings
     let counters: BookingCounters
     let limits: WaitLimits
-    /// See ``InboxClaims/withBatch(takesSuspects:isOutpaced:_:)``.
+    /// See ``InboxClaims/withBatch(takesSuspects:_:)``.
     var takesSuspects = true
 
     private var database: Database { inbox.database }
 
-    /// Executes batches until no command is due, or this replica cannot publish their results. ``InboxMonitor``
+    /// Executes batches until no command is due, or a faster replica executes the commands. ``InboxMonitor``
     /// wakes the executor again while commands remain.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        while !Task.isCancelled, broker.canConclude, try await executeBatch(broker) {
+        while !Task.isCancelled, broker.canConclude, inbox.precedence.mayExecute(), try await executeBatch(broker) {
             try await inbox.yieldToConsumer()
         }
     }
@@ -34,7 +34,7 @@ struct InboxExecutor: Sendable {
     /// Claims and executes one batch.
     /// - Returns: whether more commands may be due.
     func executeBatch(_ broker: any StoreBroker) async throws -> Bool {
-        try await inbox.claims.withBatch(takesSuspects: takesSuspects, isOutpaced: inbox.isOutpaced) { entries in
+        try await inbox.claims.withBatch(takesSuspects: takesSuspects) { entries in
             var cursors: [ClaimCursor] = []
             try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
                 let batch = entries.map { ClaimedCommand($0, parser: inbox.parser) }

@@ -35,6 +35,7 @@ actor InboxMonitor {
     func runOnce(_ broker: any StoreBroker) async throws -> Duration {
         let isFullScan = .now >= nextFullScan
         let status = try await isFullScan ? fullStatus() : InboxStatus(from: floor, in: database)
+        inbox.precedence.record(claimable: status.cursors)
         inbox.claims.add(status.cursors)
         inbox.capacity.record(status.usages)
         Gauge(label: "caramelo.inbox.commands").record(status.commands)

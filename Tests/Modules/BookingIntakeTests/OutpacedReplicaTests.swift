@@ -12,13 +12,28 @@ struct OutpacedReplicaTests {
         try await Intake.with { intake in
             let request = SampleRequest()
             _ = try await intake.book(request)
-            intake.handlers.inbox.isOutpaced = true
+            intake.handlers.inbox.precedence.isOutpaced = true
             _ = try await intake.deliver([request.renaming("Eva")])
-            try await intake.ageInbox()
-            let broker = InboxBroker()
+            let (broker, monitor) = (InboxBroker(), InboxMonitor(inbox: intake.handlers.inbox))
             try await intake.handlers.executor.executeDueCommands(broker)
-            #expect(try await intake.booking(request).passengerName == "Eva")
+            #expect(broker.conclusions.isEmpty)
+            try await eventually("the command is executed") {
+                try await monitor.runOnce(broker)
+                try await intake.handlers.executor.executeDueCommands(broker)
+                return try await intake.booking(request).passengerName == "Eva"
+            }
         }
+    }
+
+    @Test("leaves a backlog to the faster replica for as long as that replica advances")
+    func backlog() {
+        let (precedence, start) = (Precedence(), ContinuousClock.now)
+        precedence.isOutpaced = true
+        let mayExecute = [1, 2, 3, 4, 4, 4, 5, 6].enumerated().map { second, first in
+            precedence.record(claimable: [ClaimCursor(publisher: "shop", first: first)], at: start + .seconds(second))
+            return precedence.mayExecute(at: start + .seconds(second))
+        }
+        #expect(mayExecute == [false, false, false, false, false, true, true, false])
     }
 
     @Test("is outpaced neither by a replica without measurements nor by a report from the future")
