@@ -21,24 +21,37 @@ extension Notifications {
     ///   server.
     func start(_ service: ServiceContext) async throws {
         if service.isChild { return try await prepare() }
+        if let standby { return await standby.start() }
         let connecting = Task { try await prepare() }
         let timer = Task.after(Self.startTimeout) { connecting.cancel() }
         defer { timer.cancel() }
         do { try await connecting.value } catch { service.health.report(Mailer.serverName, "\(error)") }
     }
 
-    func jobs(_ broker: BrokerAccess) -> [BackgroundJob] {
-        guard let mailer else { return [] }
+    func jobs(_ broker: BrokerAccess, peers: Peers) -> [BackgroundJob] {
+        guard let mailer else { return standby.map { [$0.job] } ?? [] }
         return [
             job("mail reports", every: .milliseconds(250)) { await self.reports.publish() },
             job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) {
                 await self.backlog.measure(broker)
             },
             job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
-            job("mail progress", every: .seconds(5)) {
-                broker.health.reportStall(of: QueueName.notifications, .service, mailer.monitor.stall())
+            job("mail progress", every: .milliseconds(250)) { self.reportProgress(to: broker.health) },
+            job("mail comparison", every: .seconds(10)) {
+                guard mailer.monitor.stall() != nil, await peers.count() != 1, let others = await peers.ask() else {
+                    return
+                }
+                await mailer.monitor.compare(with: others.replies.compactMap(\.dependencies.first))
             },
         ]
+    }
+
+    /// Tells the runtime whether all mails fail. The replica then has the lowest priority, so that another replica either
+    /// sends the mails or confirms the failure.
+    func reportProgress(to health: Health) {
+        let stall = mailer?.monitor.stall()
+        health.reportStall(of: QueueName.notifications, .service, stall)
+        health.setUnableToWork(stall != nil)
     }
 
     /// At shutdown, publishes the remaining reports. It takes at most a second.
@@ -46,9 +59,20 @@ extension Notifications {
 
     /// Adds the mail server's state to the reply to a health query.
     func describe(_ health: inout ServiceHealth) async {
-        let state = await mailer?.monitor.state()
-        let note = mailer == nil ? "SMTP_URL is not set: mails are only logged" : state?.note
-        health.dependencies.append(ServiceHealth.Dependency("mail", problem: state?.problem, note: note))
+        guard let monitor = mailer?.monitor else { return health.dependencies.append(absentServer) }
+        let state = await monitor.state()
+        var server = ServiceHealth.Dependency("mail", problem: state.problem, note: state.note)
+        server.usage = monitor.usage()
+        health.dependencies.append(server)
+    }
+
+    private var absentServer: ServiceHealth.Dependency {
+        let state = standby?.state ?? .logging
+        var server = ServiceHealth.Dependency(
+            "mail", problem: nil, note: state.reason ?? "SMTP_URL is not set: mails are only logged")
+        server.usage = ServiceHealth.Usage(isConfigured: false)
+        server.usage?.isOnStandby = state.knowsSender
+        return server
     }
 
     /// Creates a periodic job that ends when the shutdown begins, so that it never runs concurrently with ``finish()``.

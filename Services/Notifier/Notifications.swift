@@ -19,6 +19,8 @@ final class Notifications: Sendable {
 
     /// Nil if `SMTP_URL` is not set.
     let mailer: Mailer?
+    /// Nil if `SMTP_URL` is set, and in the quarantine's child process.
+    let standby: Standby?
     let reports: MailReporter
     let backlog = MailBacklog()
     private let intake: any Intake
@@ -27,9 +29,13 @@ final class Notifications: Sendable {
     private let logger: Logger
     private let currencyMismatch: CurrencyMismatch
 
-    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetrySchedule, currency: Currency, logger: Logger) {
+    init(
+        mail: MailSettings?, standby: Standby? = nil, intake: any Intake, retrySchedule: RetrySchedule,
+        currency: Currency, logger: Logger
+    ) {
         let reports = MailReporter(intake)
         self.reports = reports
+        self.standby = standby
         self.intake = intake
         self.logger = logger
         currencyMismatch = CurrencyMismatch(own: currency, logger: logger)
@@ -53,6 +59,7 @@ final class Notifications: Sendable {
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func handle(_ received: ReceivedEvent<Notification>) async throws -> Disposition {
+        if await standby?.allowsLogging() == false { return .requeue }
         let delivery = received.delivery
         var event = received.message
         if event.kind == .resent { event.occurredAt = intake.now }

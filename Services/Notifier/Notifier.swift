@@ -42,8 +42,10 @@ struct Notifier: AsyncParsableCommand {
 
     func run() async {
         await runService("notifier", defaultPort: 8085) { service in
+            let mail = try MailSettings(service.settings)
+            let standby = mail == nil && !service.isChild ? Standby(service) : nil
             let notifications = Notifications(
-                mail: try MailSettings(service.settings), intake: RemoteIntake(service),
+                mail: mail, standby: standby, intake: RemoteIntake(service),
                 retrySchedule: service.retrySchedule, currency: service.settings.currency, logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
@@ -59,10 +61,12 @@ struct Notifier: AsyncParsableCommand {
             }
             let health = Subscription(healthOf: .notifier, service, dependency: "mail") { health in
                 await notifications.describe(&health)
+                // The reply's stalls must agree with the state of the mail server.
+                notifications.reportProgress(to: service.health)
             }
             return ServicePlan(
                 mails + [health], prepare: { try await notifications.start(service) }, probe: notifications.probe,
-                jobs: { notifications.jobs($0) },
+                standby: { standby?.state.reason }, jobs: { notifications.jobs($0, peers: service.peers) },
                 finish: { _ in await notifications.finish() },
                 hangLimit: .seconds(notifications.mailer == nil ? 300 : 1_500))
         }

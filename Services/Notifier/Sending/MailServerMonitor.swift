@@ -1,10 +1,11 @@
+import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 import CarameloSMTP
 import Metrics
 
-/// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness, because a
-/// replica that stopped consuming could not notice that mails are accepted again.
+/// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness. A replica whose
+/// mails all fail keeps consuming with the lowest priority, because the other replicas may fail too.
 final class MailServerMonitor: Sendable {
     /// The last observed state of the mail server.
     struct State: Sendable {
@@ -47,16 +48,58 @@ final class MailServerMonitor: Sendable {
 
     var delay: Duration { client.unusualDelay }
 
-    /// Asks the server whether it accepts any recipient, if all mails have failed for a while. Cancel this task only at
+    /// Asks the server whether it accepts recipients, if all mails have failed for a while. Cancel this task only at
     /// shutdown, because cancellation also interrupts the mails in flight.
     func probeRecipients(now: ContinuousClock.Instant = .now) async {
         guard progress.withLock({ $0.needsProbe(now: now) }) else { return }
-        let isAccepted = await withTaskCancellationHandler {
-            await client.acceptsRecipients(from: sender)
+        if stall(now: now) != nil, let refusal = await client.lastRefusal,
+            await acceptsAny(of: [refusal.recipient]) == true
+        {
+            return progress.withLock { $0.recordRecovery() }
+        }
+        // Every domain must have a postmaster (RFC 5321, section 4.5.1).
+        let isAccepted = await acceptsAny(of: [sender, MailAddress("postmaster@" + sender.domain)].compactMap(\.self))
+        progress.withLock { $0.recordProbe(isAccepted: isAccepted, now: now) }
+    }
+
+    private func acceptsAny(of recipients: [MailAddress]) async -> Bool? {
+        await withTaskCancellationHandler {
+            await client.acceptsAny(of: recipients, from: sender)
         } onCancel: {
             client.endWithin(Mailer.shutdownTimeout)
         }
-        progress.withLock { $0.recordProbe(isAccepted: isAccepted, now: now) }
+    }
+
+    /// Decides how long a replica whose mails all fail keeps its problem, although it gets no further mails.
+    ///
+    /// While no other replica sends mails either, the problem stays, so that the mails are not handed back and forth.
+    /// Otherwise the replica gets a trial, unless the probe shows that the server still refuses this client.
+    /// - Parameter others: the mail servers of the other replicas.
+    func compare(with others: [ServiceHealth.Dependency], now: ContinuousClock.Instant = .now) async {
+        guard let failing = usage(now: now).failingMilliseconds,
+            others.contains(where: { $0.usage?.isConfigured == true })
+        else {
+            return
+        }
+        let refusal = await client.lastRefusal
+        progress.withLock { progress in
+            if !others.contains(where: { $0.hasSucceeded(withinMilliseconds: failing) }) {
+                progress.prolong(isProbed: refusal != nil, now: now)
+            } else if refusal == nil || refusal?.isPolicy == false && !progress.refusesAllRecipients {
+                progress.beginTrialIfDue(now: now)
+            }
+        }
+    }
+
+    /// The results of this replica's mails, for a health query.
+    func usage(now: ContinuousClock.Instant = .now) -> ServiceHealth.Usage {
+        func age(_ time: ContinuousClock.Instant?) -> Int? { time.map { max(0, Int((now - $0) / .milliseconds(1))) } }
+        return progress.withLock { progress in
+            var usage = ServiceHealth.Usage(isConfigured: true)
+            usage.lastSuccessMilliseconds = age(progress.lastSuccess)
+            if progress.problem(now: now) != nil { usage.failingMilliseconds = age(progress.problemStart) }
+            return usage
+        }
     }
 
     /// The reason why the server accepts no mails; `nil` unless all recent mails have failed.

@@ -32,10 +32,16 @@ enum RefusalCause {
             }
     }
 
-    /// Servers use the same phrases when they cannot verify the sender.
+    /// Servers use the same phrases when they cannot verify the sender, and when they apply a policy or a limit.
     private static func namesRecipient(_ reply: String) -> Bool {
         let words = words(reply)
-        return !words.contains("sender") && recipientPhrases.contains { words.contains($0) }
+        if isPolicy(reply) || words.contains("sender") || words.contains("limit") { return false }
+        return recipientPhrases.contains { words.contains($0) }
+    }
+
+    /// Whether a refusal names a policy of the server. Exim denies relaying without a status code.
+    static func isPolicy(_ reply: String) -> Bool {
+        status(reply).map { $0.subject == 7 } ?? words(reply).contains("relay")
     }
 
     /// Returns a reply in lower case and without e-mail addresses, which could match any phrase by accident.

@@ -14,9 +14,9 @@ package actor SMTPClient {
     var availability = Availability()
     var throttledRecipients = ThrottledRecipients()
     var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
-    /// The latest accepted recipient outside the sender's domain. A server that blocks the sender may still accept
-    /// its local recipients.
-    private var lastRecipient: MailAddress?
+    var recipients = RecipientHistory()
+    /// Nil unless the latest attempt has failed at RCPT.
+    package internal(set) var lastRefusal: RecipientRefusal?
     var isShortCheckRunning = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
@@ -55,11 +55,8 @@ package actor SMTPClient {
         let deadline = ContinuousClock.now + timeouts.queueWait
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
-                let result = try await connection.sendAndCheckServer(
-                    mail, reference: hasFailedOften ? lastRecipient : nil)
-                if result == .sent, address.domain.lowercased() != mail.from.address.domain.lowercased() {
-                    lastRecipient = address
-                }
+                let reply = try await connection.sendAndCheckServer(mail)
+                let result = await review(reply, of: mail, on: connection, mayGiveUp: hasFailedOften)
                 if result != .interrupted { availability.recordSuccess() }
                 adaptPace(to: result, of: address, wasPaced: isPaced)
                 pool.endSending(connection, with: result)
@@ -83,14 +80,6 @@ package actor SMTPClient {
         return timeouts.isShuttingDown ? .interrupted : .notSent
     }
 
-    /// Whether the server accepts recipients that should exist; `nil` if that can't be determined. No mail is sent.
-    package func acceptsRecipients(from sender: MailAddress) async -> Bool? {
-        guard let connection = try? await borrow(.high) else { return nil }
-        let isAccepted = try? await connection.acceptsRecipients(from: sender)
-        pool.endSending(connection, isUsable: isAccepted != nil)
-        return isAccepted
-    }
-
     /// Interrupts all mails that are not sent within `time`; their result is ``SMTPResult/interrupted``.
     package nonisolated func endWithin(_ time: Duration) {
         timeouts.endWithin(time)
@@ -101,7 +90,7 @@ package actor SMTPClient {
 
     /// Waits for a connection.
     /// - Returns: `nil` if no connection became free in time, or if the service is shutting down.
-    private func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
+    func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
         // Do not start a mail during shutdown, because an interrupted mail may be sent twice.
         if timeouts.isShuttingDown { return nil }
         if timeouts.silence.isSilent {

@@ -48,36 +48,31 @@ actor SMTPConnection {
         }
     }
 
-    /// Whether the server accepts the sender or the postmaster of its domain as a recipient. Every domain must have a
-    /// postmaster (RFC 5321, section 4.5.1). No mail is sent.
-    func acceptsRecipients(from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
-        try retryingIfStale { link throws(SMTPUnavailable) in
-            for case let recipient? in [sender, MailAddress("postmaster@" + sender.domain)] {
-                if try link.accepts(recipient, from: sender, within: timeouts.shortCheck) { return true }
-            }
-            return false
-        }
+    /// The last command and its reply; `nil` while the connection is closed.
+    var dialogue: SMTPDialogue? { link?.dialogue }
+
+    /// Whether the server accepts any of these recipients. No mail is sent.
+    func acceptsAny(of recipients: [MailAddress], from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
+        for recipient in recipients where try accepts(recipient, from: sender) { return true }
+        return false
     }
 
-    /// Whether the server refuses the mail's recipient, although it accepts another recipient of the same sender.
-    private func refusesOnlyRecipient(of mail: Mail, comparedTo reference: MailAddress) -> Bool {
-        guard link?.hasRefusedRecipient == true else { return false }
-        let isAccepted = try? retryingIfStale { link throws(SMTPUnavailable) in
-            try link.accepts(reference, from: mail.from.address, within: timeouts.shortCheck)
+    /// Whether the server gives the expected answer to each question. No mail is sent.
+    func confirms(_ questions: [RecipientHistory.Question], from sender: MailAddress) -> Bool {
+        questions.allSatisfy { (try? accepts($0.recipient, from: sender)) == $0.mustBeAccepted }
+    }
+
+    private func accepts(_ recipient: MailAddress, from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
+        try retryingIfStale { link throws(SMTPUnavailable) in
+            try link.accepts(recipient, from: sender, within: timeouts.shortCheck)
         }
-        return isAccepted == true
     }
 
     /// Sends a mail, and checks the server if the mail gets no reply. If that check fails too, the failure is
     /// attributed to the server instead of the mail.
-    /// - Parameter reference: an address that is known to be valid. If the server still accepts that address, a
-    ///   permanent refusal of the mail's recipient is final, whatever its wording.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
-    func sendAndCheckServer(_ mail: Mail, reference: MailAddress? = nil) throws(SMTPUnavailable) -> SMTPResult {
+    func sendAndCheckServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
         let result = try send(mail)
-        if case .deferred(let reply) = result, let reference, refusesOnlyRecipient(of: mail, comparedTo: reference) {
-            return .refused(.recipient(reply))
-        }
         guard case .unanswered = result else { return result }
         guard var failure = checkFailure(within: timeouts.silence.timeout() * 2) else { return result }
         failure.mayHaveArrived = true

@@ -62,8 +62,8 @@ import CarameloCCurl
     /// leaves them for its next queue run (`smtp_accept_queue_per_connection`).
     var isUsedUp: Bool { transfer.dialogue.isExim && mailCount >= 10 }
 
-    /// See ``SMTPDialogue/isRecipientRefused``.
-    var hasRefusedRecipient: Bool { transfer.dialogue.isRecipientRefused }
+    /// The last command and its reply.
+    var dialogue: SMTPDialogue { transfer.dialogue }
 
     /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     var hasUTF8: Bool? { transfer.dialogue.hasUTF8 }

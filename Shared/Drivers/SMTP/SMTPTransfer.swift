@@ -108,7 +108,7 @@ final class SMTPTransfer {
 
 /// Tracks the last SMTP command and its reply. libcurl reports the same error code for all refusals, so this type
 /// parses the lines that libcurl sends and receives. It never stores credentials.
-struct SMTPDialogue {
+struct SMTPDialogue: Sendable {
     /// The stages of an SMTP session, in their order.
     enum Stage {
         case greeting, login, sender, recipient, content

@@ -10,9 +10,11 @@ extension HealthChecks {
             let text = localized(
                 "\(server.service) can't use \(server.name): \(detail)",
                 "\(server.service) no puede usar \(server.name): \(detail)")
+            // A mail server words its limits freely, so its reply must not select the advice about connection limits.
+            let specific = reporter == .notifier ? nil : advice(for: detail)
             return Finding(
                 level: .problem, code: "server_fails", service: server.service, text: text,
-                fix: advice(for: detail) ?? fix(reporter), fault: .serverFailed(reporter))
+                fix: specific ?? fix(reporter), fault: .serverFailed(reporter))
         }
     }
 

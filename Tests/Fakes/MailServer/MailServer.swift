@@ -34,7 +34,8 @@ package final class MailServer: Sendable {
     ///   - `starttls`: `"offered"` or `"required"`. `implicit`: use implicit TLS.
     ///   - `login`: `["user", "password"]`. `token`: `["user", "token"]`, for XOAUTH2.
     ///   - `utf8`: offer SMTPUTF8.
-    ///   - `refuses_sender`: refuse MAIL. `refuses`: the reply to every RCPT.
+    ///   - `refuses_sender`: refuse MAIL. `refuses`: the reply to every RCPT outside the `own_domains`.
+    ///   - `refuses_content`: the reply to every mail's content.
     ///   - `limited`: the reply to RCPT for addresses that contain the word `limited`.
     ///   - `needs_domain`: require a domain in the client's name.
     ///   - `mails_per_connection`, `most_connections`: limits for mails and connections.
@@ -70,7 +71,11 @@ package final class MailServer: Sendable {
     package func report() throws -> Report { try JSONDecoder().decode(Report.self, from: ask("report")) }
 
     /// Lets the server accept `total` mails since its start. Later mails wait for their reply.
-    package func allow(_ total: Int) throws { _ = try ask("allow \(total)") }
+    package func allow(_ total: Int) throws { try set(#"{"allowed": \#(total)}"#) }
+
+    /// Changes options that concern replies.
+    /// - Parameter options: a JSON object on one line.
+    package func set(_ options: String) throws { _ = try ask("set " + options) }
 
     /// Closes all connections. If `politely` is true, the server sends a 421 reply first.
     package func hangUp(politely: Bool) throws { _ = try ask(politely ? "goodbye" : "hangup") }

@@ -2,9 +2,9 @@
 
 Its options are a JSON object, the only argument. It prints a line of JSON once it listens, and one for each command
 that it reads from standard input; it ends with that. What it does with a recipient is in the local part:
-refused… is 550, later… is 451, closing… is 421 and the end of the connection; unwanted… is 554 after the content,
-and throttled… is 454. After the content slow… waits as long as the option says, silent… for ever, and lost… ends the
-connection.
+refused… is 550, typo… is 550 without a cause, later… is 451, closing… is 421 and the end of the connection;
+unwanted… is 554 after the content, and throttled… is 454. After the content slow… waits as long as the option says,
+silent… for ever, and lost… ends the connection.
 """
 
 import asyncio
@@ -91,13 +91,15 @@ class Handler:
         await asyncio.sleep(options.get("delays", {}).get("RCPT", 0))
         if options.get("needs_domain") and "." not in session.host_name:
             return f"504 5.5.2 <{session.host_name}>: Helo command rejected: need fully-qualified hostname"
-        if "refuses" in options:
+        if options.get("refuses") and address.partition("@")[2] not in options.get("own_domains", []):
             return options["refuses"]
         if "limited" in address:
             throttled.append(options["limited"])
             return options["limited"]
         if address.startswith("refused"):
             return "550-5.1.1 no such user\r\n550 5.1.1 here"
+        if address.startswith("typo"):
+            return "550 Requested action not taken: mailbox unavailable"
         if address.startswith("later"):
             return "451 4.2.0 try again later"
         if address.startswith("closing"):
@@ -108,6 +110,8 @@ class Handler:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
+        if options.get("refuses_content"):
+            return options["refuses_content"]
         if reply := throttling(envelope):
             throttled.append(reply)
             return reply
@@ -229,8 +233,8 @@ class Listener(Controller):
 def answer(listener, command):
     if command == "report":
         return {"connections": len(connections), "mails": mails, "inProgress": len(in_progress), "throttled": len(throttled)}
-    if command.startswith("allow "):
-        options["allowed"] = int(command.split()[1])
+    if command.startswith("set "):
+        options.update(json.loads(command.removeprefix("set ")))
         return {}
     for server in connections:
         if server.transport is None:

@@ -46,8 +46,8 @@ struct MailReportTests {
         var health = ServiceHealth(of: .notifier)
         await notifications.describe(&health)
         #expect(reports.isEmpty && intake.snapshot.queryCount == 0)
-        #expect(
-            health.dependencies == [.init("mail", problem: nil, note: "SMTP_URL is not set: mails are only logged")])
+        #expect(health.dependencies.map(\.note) == ["SMTP_URL is not set: mails are only logged"])
+        #expect(health.dependencies.map(\.problem) == [nil] && health.hasMailServer == false)
     }
 
     @Test("shows in the service's health")
@@ -60,7 +60,8 @@ struct MailReportTests {
             return health.dependencies.first
         }
         #expect(await state(after: "later")?.note?.contains("451 4.2.0") == true)
-        #expect(await state(after: "juan") == ServiceHealth.Dependency("mail", problem: nil))
+        let working = try #require(await state(after: "juan"))
+        #expect(working.note == nil && working.hasSucceeded(withinMilliseconds: .max))
         server.stop()
         #expect(await state(after: "ana")?.problem != nil)
     }

@@ -51,6 +51,8 @@ struct RefusalTests {
             "552 5.2.2 The email account that you tried to reach is over quota", "452 4.2.2 Mailbox full",
             "550 5.4.5 Daily user sending limit exceeded", "503 bad sequence of commands", "521 no mail here",
             "553 sorry, that domain isn't allowed", "550 5.4.6 Unusual sending activity detected", "550 Konto gesperrt",
+            "554 <a@b>: Recipient address rejected: Relay access denied",
+            "550 <a@b>: Recipient address rejected: Rate limit reached",
         ])
     func later(_ reply: String) throws {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))

@@ -1,0 +1,42 @@
+/// The parts of a health reply by which replicas of notifier, and the health report, compare mail servers.
+extension ServiceHealth {
+    /// How a replica of notifier uses its mail server.
+    package struct Usage: Codable, Sendable, Equatable {
+        /// Whether the replica has a mail server.
+        package let isConfigured: Bool
+        /// Whether a replica without a mail server leaves the mails to a replica that has one.
+        package var isOnStandby: Bool?
+        /// The time since the server last accepted a mail of this replica.
+        package var lastSuccessMilliseconds: Int?
+        /// The time for which all mails of this replica have failed; nil unless that is the dependency's problem.
+        package var failingMilliseconds: Int?
+
+        /// For how long a replica without a mail server waits for the return of a replica that has one.
+        package static let standbySeconds = 45
+
+        package init(isConfigured: Bool) { self.isConfigured = isConfigured }
+
+        private enum CodingKeys: String, CodingKey {
+            case isConfigured = "configured"
+            case isOnStandby = "standby"
+            case lastSuccessMilliseconds = "last_success_ms"
+            case failingMilliseconds = "failing_ms"
+        }
+    }
+
+    /// Whether a replica of notifier has a mail server; nil if the reply does not tell, as while the replica starts.
+    package var hasMailServer: Bool? {
+        guard let server = dependencies.first, replica?.isStarting != true else { return nil }
+        if let usage = server.usage { return usage.isConfigured }
+        if server.note == ReleasedText.mailsAreLogged { return false }
+        // A check that has timed out is reported as a slow server with a note, even if the replica has no server.
+        return server.isSlow == true && server.note != nil ? nil : true
+    }
+}
+
+extension ServiceHealth.Dependency {
+    /// Whether the mail server works, and has accepted a mail of this replica within the given time.
+    package func hasSucceeded(withinMilliseconds limit: Int) -> Bool {
+        problem == nil && usage?.lastSuccessMilliseconds.map { $0 < limit } == true
+    }
+}
