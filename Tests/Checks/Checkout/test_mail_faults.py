@@ -1,6 +1,7 @@
 """Mails in spite of a wrong clock, a mistyped address or a blocked sender."""
 
 import glob
+import time
 
 import pytest
 
@@ -50,6 +51,8 @@ def test_calendar_version_ignores_the_clock_of_notifier(installation, shop, mail
     notifier = start_notifier(installation, mailboxes, LD_PRELOAD=library, FAKETIME="+3600", FAKETIME_DONT_FAKE_MONOTONIC="1")
     schedule(shop, 10)
     book(shop, mailboxes, "ana", flight_id="F1")
+    # A second mail within one second gets the next second's version, which a new process does not know.
+    time.sleep(1)
     for hour in 14, 12:
         schedule(shop, hour)
         eventually(lambda: list(mailboxes.departures().values()) == [f"20990101T{hour}0000Z"], "the change is mailed")
