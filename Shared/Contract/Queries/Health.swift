@@ -42,6 +42,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let note: String?
         /// Whether the dependency works, but responds late.
         package var isSlow: Bool?
+        /// Only notifier reports the usage, since 1.4.
+        package var usage: Usage?
 
         package init(_ name: String, problem: String?, note: String? = nil) {
             self.name = name
@@ -50,7 +52,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
 
         private enum CodingKeys: String, CodingKey {
-            case name, problem, note
+            case name, problem, note, usage
             case isSlow = "slow"
         }
     }

@@ -6,7 +6,9 @@ extension HealthChecks {
     var stalls: [ServiceHealth.Stall] {
         var seen: Set<String> = []
         return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
-            replies.started(reporter).flatMap { health in
+            replies.started(reporter).flatMap { health -> [ServiceHealth.Stall] in
+                // A notifier that cannot send leaves all mails to the other replicas, and has its own finding.
+                if reporter == .notifier, health.serverError != nil { return [] }
                 // A replica without its server has left these queues to the other replicas.
                 let withdrawn = health.serverError == nil ? [] : health.problems?.map(\.part) ?? []
                 return (health.stalls ?? []).filter { !withdrawn.contains($0.queue) }

@@ -45,7 +45,7 @@ extension HealthChecks {
     }
 
     /// A subject such as `1 of 3 replicas of stats (stats-7f)`, and the distinct details; nil if no replica matches.
-    private func describe(_ reporter: HealthReporter, where isMeant: (HealthReport.Replica) -> Bool)
+    func describe(_ reporter: HealthReporter, where isMeant: (HealthReport.Replica) -> Bool)
         -> (subject: String, details: String, areAll: Bool)?
     {
         let all = replicas(of: reporter)
@@ -63,10 +63,11 @@ extension HealthChecks {
         // A missing queue or exchange already has a finding.
         if !hasServerError, replies.started(reporter).compactMap(unexplainedProblem).isEmpty { return nil }
         let step = HealthStep.allCases.first { $0.reporter == reporter && self.step($0).state.isProblem }
+        let refusal = reporter == .notifier ? mailRefusal : nil
         return Finding(
-            level: .problem, code: "not_ready", service: reporter.rawValue,
+            level: .problem, code: refusal?.code ?? "not_ready", service: reporter.rawValue,
             text: subject + localized(": not ready", ": sin poder trabajar") + details,
-            fix: advice(for: details) ?? (hasServerError ? comparisonAdvice : readinessAdvice),
+            fix: refusal?.fix ?? advice(for: details) ?? (hasServerError ? comparisonAdvice : readinessAdvice),
             fault: areAll ? step.map(Incident.Kind.stalled) : .replicaFailed(reporter))
     }
 

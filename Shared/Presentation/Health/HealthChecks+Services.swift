@@ -35,6 +35,7 @@ extension HealthChecks {
         if !isRunning, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         if let reporter, replies.silent[reporter] != nil { return nil }
+        if reporter == .notifier, areMailsHeldBack { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
     }

@@ -39,9 +39,10 @@ struct HealthChecks {
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
     }
 
-    /// The state of a service's server, which is the best state that any replica reports.
+    /// The state of a service's server, which is the best state that any replica reports; but see ``mailServers``.
     func server(of reporter: HealthReporter) -> HealthReport.Server {
-        let views = replies.byService[reporter]?.compactMap(\.dependencies.first) ?? []
+        let views =
+            reporter == .notifier ? mailServers : replies.byService[reporter]?.compactMap(\.dependencies.first) ?? []
         let working = views.filter { $0.problem == nil }
         let best = working.first { $0.isSlow != true } ?? working.first ?? views.first
         let state: HealthReport.State =

@@ -138,7 +138,7 @@ package struct HealthReport: Encodable, Sendable {
         }
         let all =
             checks.topologyFindings + checks.databaseFindings + checks.serverFindings + checks.sharedRedisFindings
-            + checks.settingFindings + checks.replicaFindings
+            + checks.settingFindings + checks.mailFindings + checks.replicaFindings
             + checks.lossFindings + checks.warningFindings + checks.serviceFindings + checks.progressFindings
             + checks.waitingFindings
         let problems = all.filter { $0.level == .problem && !replies.unconfirmedProblems.contains($0.code) }

@@ -66,11 +66,12 @@ final class Quarantine: Sendable {
     }
 
     /// Runs the child process whenever messages wait, until the task is cancelled.
-    func run() async {
+    /// - Parameter standby: returns a reason while this replica must leave the messages to other replicas.
+    func run(standby: () -> String?) async {
         for await _ in wakeups {
             let served = wakeupCounts.withLock { $0.requested }
             defer { wakeupCounts.withLock { $0.served = served } }
-            while !Task.isCancelled {
+            while !Task.isCancelled, standby() == nil {
                 let status = await ChildProcess.run(of: service.name)
                 if status == 0 { break }
                 service.logger.error(

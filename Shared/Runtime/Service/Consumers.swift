@@ -51,7 +51,7 @@ struct Consumers: Service, CustomStringConvertible {
                     }
                 }
                 group.addTask { await connect(workConsumers, after: supportingConnections, service.health.recordStart) }
-                group.addTask { await access.quarantine.run() }
+                group.addTask { await access.quarantine.run(standby: plan.standby) }
                 group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
             }
             await forEach(isPrepared ? workConsumers : []) { await $0.work(access) }
