@@ -8,6 +8,7 @@ extension Handlers {
         let checkpoints = CheckpointPublisher(database: database, interval: .seconds(settings.fastRetry ? 1 : 10))
         let monitor = InboxMonitor(inbox: inbox)
         let registry = ConsumerRegistry(inbox: inbox)
+        let grades = GradeComparison(inbox: inbox)
         let foreignConsumers = ForeignConsumers(database: database)
         // There are two executors, so that one can use the database while the other waits for the broker.
         var second = executor
@@ -26,6 +27,7 @@ extension Handlers {
                 return .after(delay)
             },
             BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.runOnce(broker) },
+            BackgroundJob("grade comparison", retryDelay: .seconds(1)) { .after(try await grades.runOnce(broker)) },
             BackgroundJob("foreign consumers", every: ForeignConsumers.interval) {
                 broker.health.warn(ServiceHealth.Problem.sharedDatabase, try await foreignConsumers.check(broker))
             },

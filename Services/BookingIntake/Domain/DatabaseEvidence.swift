@@ -40,9 +40,9 @@ struct DatabaseEvidence {
         let replies = working.sorted { $0.key < $1.key }.map(\.value)
         let isShared = replies.contains { reply in reply.replica?.database.map { $0.id == id } ?? !new.isEmpty }
         if isShared || new.contains(where: reportedHeartbeats.contains) { return .shared }
-        let witness =
+        let other =
             replies.first { $0.replica?.database != nil } ?? replies.first { $0.dependencies.first?.isSlow != true }
-        return witness.map(Verdict.differs) ?? .unknown
+        return other.map(Verdict.differs) ?? .unknown
     }
 }
 

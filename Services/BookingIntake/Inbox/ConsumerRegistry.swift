@@ -7,15 +7,10 @@ import CarameloRuntime
 /// Each replica regularly reports its consumers in the table `consumers`. Rows in excess of the broker's count are
 /// deleted. A consumer that has not reported for the failover time is considered lost, because the broker has requeued
 /// its messages by then.
-///
-/// The reports also tell a slow replica whether a faster replica is running.
 actor ConsumerRegistry {
     private let inbox: CommandInbox
-    private var reported: (ids: [String?], slowness: Int, at: ContinuousClock.Instant)?
-    private var fasterReplicaSince: ContinuousClock.Instant?
+    private var reported: (ids: [String?], at: ContinuousClock.Instant)?
 
-    /// How long another replica must have been faster. Replicas that become slow together report that within this time.
-    private static let minLead = Duration.seconds(3)
     /// The interval between two reports.
     private static let reportSeconds = 5
     /// Whether a row's report is overdue. A consumer may miss one report before it counts as silent.
@@ -25,41 +20,17 @@ actor ConsumerRegistry {
     /// Whether a row's consumer has just reported. A report from the future precedes a change of the clock.
     static let isRecent: PostgresStatement =
         "silent_seconds = 0 AND checked_at BETWEEN \(ago: .seconds(reportSeconds + 3)) AND clock_timestamp()"
-    /// The grade that is reported until the replica has measured its delay. It is worse than any measured grade.
-    private static let unmeasured = 100
 
     private var database: Database { inbox.database }
 
     init(inbox: CommandInbox) { self.inbox = inbox }
 
-    func runOnce(_ broker: any StoreBroker) async throws {
-        let ids = QueueDrain.requestQueues.map(broker.consumerID)
-        let slowness = broker.slownessGrade
-        let start = ContinuousClock.now
-        try await report(ids, slowness ?? Self.unmeasured, broker)
-        var hasFasterReplica = false
-        if let slowness, slowness > 0 { hasFasterReplica = try await hasReplica(fasterThan: slowness, besides: ids) }
-        let since = fasterReplicaSince ?? start
-        fasterReplicaSince = hasFasterReplica ? since : nil
-        inbox.precedence.isOutpaced = hasFasterReplica && .now - since >= Self.minLead
-    }
-
-    /// Whether another replica has recently reported no delay, or a grade that is lower by two. A smaller difference
-    /// may be noise.
-    func hasReplica(fasterThan slowness: Int, besides ids: [String?]) async throws -> Bool {
-        try await database.run(
-            """
-            SELECT FROM consumers WHERE slowness <= \(max(0, slowness - 2)) AND id <> ALL(\(ids.compactMap(\.self))::text[])
-                AND \(Self.isRecent)
-            """
-        ).first != nil
-    }
-
     /// Reports this replica's consumers if they have changed or a report is due, and then updates the rows of silent
     /// consumers.
-    private func report(_ ids: [String?], _ slowness: Int, _ broker: any StoreBroker) async throws {
-        let isKnown = reported?.ids == ids && reported?.slowness == slowness
-        if isKnown, let reported, .now - reported.at < .seconds(Self.reportSeconds) { return }
+    func runOnce(_ broker: any StoreBroker) async throws {
+        let ids = QueueDrain.requestQueues.map(broker.consumerID)
+        if let reported, reported.ids == ids, .now - reported.at < .seconds(Self.reportSeconds) { return }
+        let slowness = broker.slownessGrade ?? GradeComparison.unmeasured
         try await database.run(
             """
             INSERT INTO consumers (id, queue, slowness)
@@ -71,7 +42,7 @@ actor ConsumerRegistry {
             let queue = try row.string("queue")
             if let count = await broker.consumers(of: queue) { try await recordSilence(in: queue, count: count) }
         }
-        reported = (ids, slowness, .now)
+        reported = (ids, .now)
     }
 
     /// Adds to the silence of the overdue rows, and deletes the rows that have exceeded the broker's count three times

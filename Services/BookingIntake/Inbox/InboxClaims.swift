@@ -68,6 +68,8 @@ final class InboxClaims: Sendable {
 
     var isIdle: Bool { state.withLock { $0.order.isEmpty && $0.held.isEmpty } }
 
+    func holds(_ number: Int) -> Bool { state.withLock { $0.held.contains(number) } }
+
     func add(_ cursors: [ClaimCursor]) {
         if cursors.isEmpty { return }
         state.withLock { state in

@@ -1,3 +1,4 @@
+import CarameloConnections
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
@@ -17,8 +18,20 @@ struct InboxExecutor: Sendable {
     /// Executes batches until no command is due, or a faster replica executes the commands. ``InboxMonitor``
     /// wakes the executor again while commands remain.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        while !Task.isCancelled, broker.canConclude, inbox.precedence.mayExecute(), try await executeBatch(broker) {
+        while !Task.isCancelled, broker.canConclude, inbox.precedence.mayExecute(),
+            try await executeUnlessOutpaced(broker)
+        {
             try await inbox.yieldToConsumer()
+        }
+    }
+
+    /// Executes a batch, but rolls it back if a faster replica becomes known meanwhile.
+    private func executeUnlessOutpaced(_ broker: any StoreBroker) async throws -> Bool {
+        if inbox.isOutpaced { return try await executeBatch(broker) }
+        do {
+            return try await Abandonment.$isAbandoned.withValue({ inbox.isOutpaced }) { try await executeBatch(broker) }
+        } catch is DependencyUnavailable where inbox.isOutpaced {
+            return false
         }
     }
 

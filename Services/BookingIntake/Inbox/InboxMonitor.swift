@@ -35,7 +35,8 @@ actor InboxMonitor {
     func runOnce(_ broker: any StoreBroker) async throws -> Duration {
         let isFullScan = .now >= nextFullScan
         let status = try await isFullScan ? fullStatus() : InboxStatus(from: floor, in: database)
-        inbox.precedence.record(claimable: status.cursors)
+        // A slow replica's own claims expire while it is still executing the commands.
+        inbox.precedence.record(claimable: status.cursors.filter { !inbox.claims.holds($0.first) })
         inbox.claims.add(status.cursors)
         inbox.capacity.record(status.usages)
         Gauge(label: "caramelo.inbox.commands").record(status.commands)

@@ -2,7 +2,7 @@ import CarameloLocking
 
 /// Decides whether this replica leaves the due commands to a faster replica.
 ///
-/// ``ConsumerRegistry`` only says that such a replica was running. The inbox shows whether that replica works: if a
+/// ``GradeComparison`` only says that such a replica was running. The inbox shows whether that replica works: if a
 /// command stays claimable, this replica executes commands too, for a while.
 final class Precedence: Sendable {
     private struct State {

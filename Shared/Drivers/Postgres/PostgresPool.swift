@@ -97,15 +97,16 @@ package final class PostgresPool: Sendable {
     }
 
     /// Lends a connection to `body`, which must not keep it. Waiting tasks are served in the order of their arrival.
+    /// - Parameter isUrgent: whether the caller is served before the tasks that are already waiting.
     /// - Throws: what `body` throws; the error of the login if no connection is open; `PostgresError` with `.timedOut`
     ///   when no connection became free within 30 s; `CancellationError` when the task was cancelled while it waited.
     package nonisolated(nonsending) func with<T>(
-        _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
+        isUrgent: Bool = false, _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {
-        try await lend(try await take(within: waitTimeout), to: body)
+        try await lend(try await take(within: waitTimeout, isUrgent: isUrgent), to: body)
     }
 
-    /// Like ``with(_:)``, but opens a temporary connection if the pool stays busy for a second. A probe uses this
+    /// Like ``with(isUrgent:_:)``, but opens a temporary connection if the pool stays busy for a second. A probe uses this
     /// method, because a busy pool says nothing about the server.
     package nonisolated(nonsending) func withoutQueuing<T>(
         _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
@@ -158,7 +159,9 @@ package final class PostgresPool: Sendable {
         }
     }
 
-    private nonisolated(nonsending) func take(within timeout: Duration) async throws -> PostgresConnection {
+    private nonisolated(nonsending) func take(within timeout: Duration, isUrgent: Bool = false) async throws
+        -> PostgresConnection
+    {
         let start = ContinuousClock.now
         defer { telemetry.recordWait(since: start) }
         let thread = ConnectionThread.current
@@ -168,10 +171,10 @@ package final class PostgresPool: Sendable {
             if let failure = try? await withTimeout(loginWait, { await login.value }) { throw failure }
         }
         if let connection = update({ $0.takeAny(thread) }) { return connection }
-        return try await waitForConnection(within: timeout)
+        return try await waitForConnection(within: timeout, isUrgent: isUrgent)
     }
 
-    private func waitForConnection(within timeout: Duration) async throws -> PostgresConnection {
+    private func waitForConnection(within timeout: Duration, isUrgent: Bool) async throws -> PostgresConnection {
         let id = state.withLock { state in
             state.nextID += 1
             return state.nextID
@@ -180,7 +183,9 @@ package final class PostgresPool: Sendable {
         defer { timer?.cancel() }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
-                update { $0.waiters.append(Waiter(id: id, continuation: continuation)) }
+                update {
+                    $0.waiters.insert(Waiter(id: id, continuation: continuation), at: isUrgent ? 0 : $0.waiters.count)
+                }
                 // A timer that started earlier could expire before it can find the waiter.
                 timer = Task.after(timeout) {
                     self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))

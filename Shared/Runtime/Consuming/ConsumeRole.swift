@@ -29,6 +29,7 @@ struct ConsumeRole: ConnectionRole {
     /// Identifies the consumer until it withdraws or loses its connection.
     private var id = MessageID.random()
     private var tag: String?
+    private var reserve = Reserve()
     private var lastError: AMQPError?
     private var lastAcknowledged = ContinuousClock.now
 
@@ -99,15 +100,24 @@ struct ConsumeRole: ConnectionRole {
         channelClosed()
     }
 
-    /// Starts a stopped consumer, unless its queue is missing, the replica has withdrawn, or the queue requires a
-    /// lease.
+    /// Starts a stopped consumer, unless its queue is missing, the replica has withdrawn, the queue requires a lease,
+    /// or the replica stays in ``Reserve``.
     /// - Parameter slowly: whether to begin with the slow start that ``ConsumerStateMachine`` describes.
     mutating func start(on connection: inout AMQPConnection, slowly: Bool = true) throws(AMQPError) {
         guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
         // The broker refuses `basic.get` (405) if the queue has a single active consumer.
         let slowly = slowly && !subscription.isQuery && lastError?.code != .server(405)
         machine.grade = health.grade
+        if machine.belongsInReserve, !workload.isWithdrawn, try staysInReserve(on: &connection) { return }
         try perform(machine.start(isWithdrawn: workload.isWithdrawn, slowly: slowly, at: .now), on: &connection)
+    }
+
+    private mutating func staysInReserve(on connection: inout AMQPConnection) throws(AMQPError) -> Bool {
+        guard reserve.isCheckDue(at: .now) else { return true }
+        let counts = try counts(on: &connection)
+        if reserve.isNeeded(by: counts, at: .now) { return false }
+        id = MessageID.random()
+        return true
     }
 
     /// Stops further deliveries. The delivered messages can still be acknowledged.
@@ -127,6 +137,7 @@ struct ConsumeRole: ConnectionRole {
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
         let (finished, isShuttingDown) = (buffer.finished, buffer.isClosed)
         machine.grade = health.grade
+        if subscription.lease?.isOutpaced == true { machine.yieldLease(at: .now) }
         var actions = isShuttingDown ? [] : machine.adaptPriority(finished: finished, at: .now)
         if actions.isEmpty, !isShuttingDown, machine.isHandoverDue(at: .now) {
             actions = machine.handOver(consumers: try counts(on: &connection)?.consumers ?? 0, at: .now)

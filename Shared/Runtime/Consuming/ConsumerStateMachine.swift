@@ -52,9 +52,6 @@ struct ConsumerStateMachine {
     private static let handoverDelay = Duration.seconds(1)
     /// How often a slow replica that is alone looks for another consumer.
     private static let loneCheckInterval = Duration.seconds(3)
-    /// How long a slow replica waits before it subscribes again. It would otherwise get back the part of its messages
-    /// that exceeds the faster replica's prefetch.
-    private static let restAfterHandover = Duration.seconds(2)
 
     private let options: ConsumerOptions
     private(set) var state = State.stopped
@@ -76,7 +73,6 @@ struct ConsumerStateMachine {
     private var subscribedGrade = 0
     /// When the consumer gives up the messages that it holds, because faster replicas should get them.
     private var handoverAt: Instant?
-    private var restEnd: Instant?
 
     init(_ options: ConsumerOptions, at now: Instant) {
         self.options = options
@@ -90,8 +86,7 @@ struct ConsumerStateMachine {
 
     /// The connection has opened, or the reason for a stop has ended. A queue with a lease waits for its lease instead.
     mutating func start(isWithdrawn: Bool, slowly: Bool, at now: Instant) -> [Action] {
-        guard state == .stopped, !isWithdrawn, !options.needsLease, now >= restEnd ?? now else { return [] }
-        restEnd = nil
+        guard state == .stopped, !isWithdrawn, !options.needsLease else { return [] }
         beginChannel(at: now)
         return [.openChannel, slowly ? fetch(suspects: 0) : endSlowStart()]
     }
@@ -250,7 +245,6 @@ struct ConsumerStateMachine {
         handoverAt = consumers > 1 ? nil : now + Self.loneCheckInterval
         guard consumers > 1 else { return [] }
         if options.handlesSingly { return [.cancel, subscribe(), .republishWaiting] }
-        if grade >= Slowness.slowGrade { restEnd = now + Self.restAfterHandover }
         return [.closeChannel]
     }
 
@@ -321,12 +315,18 @@ extension ConsumerStateMachine {
     /// Whether the broker counts this consumer.
     var isSubscribed: Bool { state == .consuming || term != nil }
 
+    /// Whether the replica is so slow that it subscribes only if the ``Reserve`` is needed. Queries and mails take no
+    /// locks.
+    var belongsInReserve: Bool {
+        grade >= Reserve.minGrade && options.priority != nil && !options.needsLease && !options.handlesSingly
+    }
+
     var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
 
-    /// Whether no message awaits its acknowledgement, and neither a grown prefetch nor a rest is waiting to end.
+    /// Whether no message awaits its acknowledgement, and no grown prefetch is waiting to be reset.
     var isIdle: Bool {
         let hasGrownPrefetch = state != .stopped && prefetch.isGrown
-        return acks.isEmpty && !hasGrownPrefetch && restEnd == nil
+        return acks.isEmpty && !hasGrownPrefetch
     }
 
     /// Whether the first batch of a term is incomplete.

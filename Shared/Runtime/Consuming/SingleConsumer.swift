@@ -40,7 +40,6 @@ actor SingleConsumer {
     /// Renews the lease. Each renewal first requires a reply from the consumer's broker node, so that the lease begins
     /// to age as soon as that node is lost.
     private func renew() async throws {
-        if lease.isOutpaced { await consumer.connection.yieldLease() }
         var term = startingTerm
         if term == nil, consumer.buffer.isOpen { term = await consumer.connection.confirmedTerm() }
         if let term, try await !lease.renew(queue, term: term) { await consumer.connection.end(term: term) }
@@ -133,13 +132,6 @@ actor SingleConsumer {
 extension BrokerConnection<ConsumeRole> {
     func end(term: Int) {
         perform { role, connection throws(AMQPError) in try role.perform(role.machine.end(term: term), on: &connection)
-        }
-    }
-
-    fileprivate func yieldLease() {
-        perform { role, connection throws(AMQPError) in
-            role.machine.yieldLease(at: .now)
-            try role.advance(on: &connection)
         }
     }
 

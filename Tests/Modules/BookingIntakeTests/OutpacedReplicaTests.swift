@@ -39,16 +39,16 @@ struct OutpacedReplicaTests {
     @Test("is outpaced neither by a replica without measurements nor by a report from the future")
     func doubtfulReports() async throws {
         try await Intake.with { intake in
-            let registry = ConsumerRegistry(inbox: intake.handlers.inbox)
+            let grades = GradeComparison(inbox: intake.handlers.inbox)
             try await ConsumerRegistry(inbox: intake.handlers.inbox).runOnce(InboxBroker(slownessGrade: nil))
-            #expect(try await !registry.hasReplica(fasterThan: 4, besides: []))
+            #expect(try await !grades.exchange(4))
             try await ConsumerRegistry(inbox: intake.handlers.inbox).runOnce(InboxBroker(slownessGrade: 0))
             try await eventually("a current report counts") {
                 try await intake.execute("UPDATE consumers SET checked_at = now()")
-                return try await registry.hasReplica(fasterThan: 1, besides: [])
+                return try await grades.exchange(1)
             }
             try await intake.execute("UPDATE consumers SET checked_at = now() + interval '1 hour'")
-            #expect(try await !registry.hasReplica(fasterThan: 1, besides: []))
+            #expect(try await !grades.exchange(1))
         }
     }
 }

@@ -27,7 +27,7 @@ struct SlownessWatch: Sendable {
         // start of a period.
         let due = ContinuousClock.now + .milliseconds(Int.random(in: 900..<1_100))
         guard (try? await Task.sleep(until: due, clock: .continuous)) != nil else { return }
-        defer { if health.grade != previousGrade { updateConsumers() } }
+        defer { updateConsumers(previousGrade: previousGrade) }
         guard let serverDelay = health.serverDelay else { return }
         var delay = ContinuousClock.now - due + serverDelay
         let before = health.slowness
@@ -68,12 +68,18 @@ struct SlownessWatch: Sendable {
             metadata: ["grade": "\(slowness.grade)"])
     }
 
-    private func updateConsumers() {
+    private func updateConsumers(previousGrade: Int) {
+        let grade = health.grade
         // A change of priority can requeue messages, which must not make them suspects.
-        health.recordOutage()
+        if grade != previousGrade { health.recordOutage() }
+        // An idle consumer of a slow replica may have to leave the reserve, or to yield its lease.
+        guard grade != previousGrade || grade > 0 else { return }
         for consumer in broker.consumers {
             // A closed connection has no consumer to change. The next consumer reads the grade when it starts.
-            consumer.connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
+            consumer.connection.performLater { role, connection throws(AMQPError) in
+                try role.advance(on: &connection)
+                try role.start(on: &connection)
+            }
         }
     }
 }

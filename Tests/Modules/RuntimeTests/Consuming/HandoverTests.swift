@@ -41,7 +41,7 @@ import Testing
         #expect(adapt(consumer, finished: 3) == [.closeChannel])
     }
 
-    @Test("gives unfinished messages back after a second, and lets the faster replica take them first")
+    @Test("gives unfinished messages back after a second")
     func stuck() {
         let consumer = started(grade: 2)
         consumer.deliver()
@@ -49,8 +49,6 @@ import Testing
         #expect(consumer.machine.isHandoverDue(at: consumer.now))
         #expect(consumer.machine.handOver(consumers: 2, at: consumer.now) == [.closeChannel])
         consumer.close()
-        #expect(consumer.start().isEmpty && !consumer.machine.isIdle)
-        consumer.now += .seconds(2)
         #expect(consumer.start() == [.openChannel, .subscribe(prefetch: 32, priority: lowered)])
     }
 
@@ -74,6 +72,18 @@ import Testing
         #expect(actions == [.cancel, .subscribe(prefetch: 8, priority: lowered), .republishWaiting])
         #expect(adapt(consumer, after: 60).isEmpty && !consumer.machine.isHandoverDue(at: consumer.now))
         #expect(consumer.handleAll() == [.acknowledge(tag: 3, multiple: true)])
+    }
+
+    @Test(
+        "stays in reserve only while other consumers keep up",
+        arguments: [
+            ([0, 0, 40, 40, 0, 40, 0], 1, nil), ([0, 5, 9, 14], 1, 3), ([0], 0, 0),
+        ] as [([Int], Int, Int?)])
+    func reserve(readyMessages: [Int], consumers: Int, neededAt: Int?) {
+        var reserve = Reserve()
+        let needed = readyMessages.map { reserve.isNeeded(by: (messages: $0, consumers: consumers), at: .now) }
+        #expect(needed.firstIndex(of: true) == neededAt)
+        #expect(started(grade: 3).machine.belongsInReserve && !started(grade: 2).machine.belongsInReserve)
     }
 
     @Test("gives nothing back when it has become faster")
