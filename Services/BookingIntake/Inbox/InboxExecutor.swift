@@ -29,7 +29,9 @@ struct InboxExecutor: Sendable {
     private func executeUnlessOutpaced(_ broker: any StoreBroker) async throws -> Bool {
         if inbox.isOutpaced { return try await executeBatch(broker) }
         do {
-            return try await Abandonment.$isAbandoned.withValue({ inbox.isOutpaced }) { try await executeBatch(broker) }
+            return try await Abandonment.$current.withValue(Abandonment { inbox.isOutpaced }) {
+                try await executeBatch(broker)
+            }
         } catch is DependencyUnavailable where inbox.isOutpaced {
             return false
         }

@@ -2,6 +2,11 @@
 /// instead of continued, because the other replica may be waiting for its locks.
 ///
 /// Task cancellation would need a separate task for each batch, and would also interrupt the jobs at a shutdown.
-package enum Abandonment {
-    @TaskLocal package static var isAbandoned: @Sendable () -> Bool = { false }
+package final class Abandonment: Sendable {
+    /// The condition is wrapped in an object, because a task-local function crashes an optimised build with Swift 6.3.
+    @TaskLocal package static var current: Abandonment?
+
+    package let applies: @Sendable () -> Bool
+
+    package init(when condition: @escaping @Sendable () -> Bool) { applies = condition }
 }

@@ -265,7 +265,7 @@ package actor PostgresConnection {
         var calls: [PostgresLink.Call] = []
         var timer: Timer?
         for statement in statements {
-            if isInTransaction, Abandonment.isAbandoned() {
+            if isInTransaction, Abandonment.current?.applies() == true {
                 throw PostgresError(.timedOut, "the transaction was abandoned")
             }
             let parameters = try CStrings(statement.parameters)

@@ -122,16 +122,16 @@ struct Worker: Sendable {
         var batch = deliveries
         var attempt = 0
         // Queries that were read ahead are already acknowledged, so the broker does not requeue them.
-        let isRequeued: @Sendable () -> Bool = { !subscription.isQuery && workload.isRequeued(deliveries[0]) }
+        let abandonment = Abandonment { !subscription.isQuery && workload.isRequeued(deliveries[0]) }
         while true {
             if workload.isWithdrawn { throw BatchRequeued() }
             do {
-                let dispositions = try await Abandonment.$isAbandoned.withValue(isRequeued) {
+                let dispositions = try await Abandonment.$current.withValue(abandonment) {
                     try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
                 }
                 service.health.report(subscription.queue, nil)
                 return dispositions
-            } catch is DependencyUnavailable where isRequeued() {
+            } catch is DependencyUnavailable where abandonment.applies() {
                 if !workload.isWithdrawn { service.health.report(subscription.queue, nil) }
                 throw BatchRequeued()
             } catch let unavailable as DependencyUnavailable {

@@ -41,7 +41,7 @@ struct PoolTests {
         let pool = pool(size: 1)
         let record = Record()
         let error = await #expect(throws: PostgresError.self) {
-            try await Abandonment.$isAbandoned.withValue({ record.state.withLock(\.now) > 0 }) {
+            try await Abandonment.$current.withValue(Abandonment { record.state.withLock(\.now) > 0 }) {
                 try await pool.transaction { connection throws(PostgresError) in
                     _ = try connection.query("CREATE TEMPORARY TABLE abandoned ()")
                     record.state.withLock { $0.now = 1 }
