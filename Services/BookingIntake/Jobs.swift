@@ -27,7 +27,11 @@ extension Handlers {
                 return .after(delay)
             },
             BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.runOnce(broker) },
-            BackgroundJob("grade comparison", retryDelay: .seconds(1)) { .after(try await grades.runOnce(broker)) },
+            BackgroundJob("grade comparison", retryDelay: .seconds(1)) {
+                let delay = try await grades.runOnce(broker)
+                broker.health.mayHaveFasterReplica = await grades.mayHaveFasterReplica
+                return .after(delay)
+            },
             BackgroundJob("foreign consumers", every: ForeignConsumers.interval) {
                 broker.health.warn(ServiceHealth.Problem.sharedDatabase, try await foreignConsumers.check(broker))
             },

@@ -19,6 +19,9 @@ actor GradeComparison {
 
     init(inbox: CommandInbox) { self.inbox = inbox }
 
+    /// False if the replica is slow, and its latest comparison has found no faster replica.
+    var mayHaveFasterReplica: Bool { reportedGrade ?? 0 == 0 || fasterReplicaSince != nil }
+
     /// - Returns: the delay until the next run.
     func runOnce(_ broker: any StoreBroker) async throws -> Duration {
         let start = ContinuousClock.now

@@ -113,6 +113,8 @@ struct ConsumeRole: ConnectionRole {
     }
 
     private mutating func staysInReserve(on connection: inout AMQPConnection) throws(AMQPError) -> Bool {
+        // A consumer whose server has failed keeps its messages until the queue has another consumer.
+        guard health.mayHaveFasterReplica else { return false }
         guard reserve.isCheckDue(at: .now) else { return true }
         let counts = try counts(on: &connection)
         if reserve.isNeeded(by: counts, at: .now) { return false }

@@ -12,8 +12,8 @@ struct ConsumerOptions {
     var needsLease: Bool
     /// False for health queries, which must reach every replica.
     var avoidsSlowReplica: Bool
-    /// True if each batch is one message, such as a mail. A slow message must then neither use up the prefetch nor cause the
-    /// redelivery of later messages.
+    /// True if each batch is one message, such as a mail. A slow message must then neither use up the prefetch nor
+    /// cause the redelivery of later messages.
     var handlesSingly: Bool
 
     init(_ subscription: Subscription) {

@@ -1,6 +1,7 @@
 import CarameloAMQP
 
-/// Keeps a very slow replica from subscribing for as long as the broker shows that other consumers keep up.
+/// Keeps a very slow replica from subscribing for as long as a faster replica reports, and the broker shows that
+/// other consumers keep up.
 ///
 /// A low priority is not enough for such a replica. It would still get the messages of each burst, and hold their locks
 /// for seconds, which delays the faster replicas and so causes the next burst.

@@ -20,6 +20,7 @@ package final class Health: Sendable {
     /// Identifies this process among the replicas.
     let id = MessageID.random()
     private let isUnableToWork = Locked(false)
+    private let fasterReplica = Locked(false)
     private let measuredSlowness = Locked(Slowness())
     private let hasStarted = Locked(false)
     private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
@@ -59,6 +60,12 @@ package final class Health: Sendable {
 
     /// While the value is true, the replica has the worst grade, so that other replicas get the work first.
     package func setUnableToWork(_ isUnable: Bool) { isUnableToWork.withLock { $0 = isUnable } }
+
+    /// Whether a much faster replica may be working. Only a service that sets this value uses the ``Reserve``.
+    package var mayHaveFasterReplica: Bool {
+        get { fasterReplica.withLock { $0 } }
+        set { fasterReplica.withLock { $0 = newValue } }
+    }
 
     func recordDelay(_ delay: Duration) { measuredSlowness.withLock { $0.record(delay) } }
 
