@@ -114,15 +114,15 @@ stop_folder() {
     if [[ -d $1/tests ]]; then remove_folder "$1/tests"; fi
 }
 
-# Stops what runs in folder $1, and the servers that single tests keep in folders below it, and deletes the data.
+# Stops what runs in folder $1, and the servers that parts and single tests keep in folders below it, and deletes the data.
 empty_folder() {
     local file
-    for file in "$1/port" "$1"/*/port; do
+    for file in "$1"{,/*,/*/*}/port; do
         [[ -e $file ]] || continue
         end_services "${file%/port}"
         "$servers" stop "${file%/port}" --remove
     done
-    for file in "$1"/*/network; do
+    for file in "$1"{/*,/*/*}/network; do
         if [[ -e $file ]]; then "$root/Shared/Tools/Servers/cluster" stop "${file%/network}"; fi
     done
     rm -rf "${1:?}"/*

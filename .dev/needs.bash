@@ -25,8 +25,9 @@ declare -rA PACKAGES_OF=(
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
     # These only select Swift targets, require root, or mark a part that reads the manual's sentences or tables.
-    # `nodes` marks a part that must configure or stop the nodes of its Kubernetes cluster.
-    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [manual]='' [nodes]='' [-]=''
+    # `nodes` marks a part that must configure or stop the nodes of its Kubernetes cluster, and `alone` a part
+    # beside which no other part may run.
+    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [manual]='' [nodes]='' [alone]='' [-]=''
 )
 
 # Installs the packages of the needs $@.

@@ -7,12 +7,27 @@ with() {
 }
 
 # Runs pytest in the folders $@ of Tests/Checks. Debian installs its modules for its own Python only.
-python_tests() { /usr/bin/python3 -m pytest --verbose -m "${marker:-not long}" "${@/#/Tests/Checks/}"; }
+python_tests() {
+    uses_checks "$@"
+    /usr/bin/python3 -m pytest --verbose -m "${marker:-not long}" "${@/#/Tests/Checks/}"
+}
 
 long_python_tests() { marker=long python_tests "$@"; }
 
+# Runs a script of Tests/Checks: run_check FOLDER/SCRIPT ARGUMENT...
+run_check() {
+    uses_checks "$1"
+    "Tests/Checks/$1" "${@:2}"
+}
+
 # Never in a cluster that somebody's shell happens to name.
-test_kubernetes() { KUBECONFIG=$kubeconfig Tests/Checks/Kubernetes/check "$@"; }
+test_kubernetes() { with "KUBECONFIG=$kubeconfig" run_check Kubernetes/check "$@"; }
+
+# Runs a command that reads the tests of all parts.
+with_all_tests() {
+    uses_tests Tests
+    "$@"
+}
 
 # --- Chaos -----------------------------------------------------------------------------------------------------------
 
@@ -22,7 +37,7 @@ run_verifier() { "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"; }
 readonly MIN_CHAOS_COMMANDS=500 MIN_CHAOS_RATE=10
 
 chaos() {
-    local report=$local/chaos
+    local report=${part_logs:-$local/chaos}
     run_verifier --report "$report" "$@" || return
     jq -r --argjson commands "$MIN_CHAOS_COMMANDS" --argjson rate "$MIN_CHAOS_RATE" '
         (.counts.commands | add) as $sent | select($sent < $commands or .setup.rate < $rate) |
@@ -88,6 +103,11 @@ with_servers() {
 # of their functions begin with `expensive`.
 readonly EXPENSIVE_TESTS='/expensive[A-Z]'
 
+test_expensive() {
+    uses_tests Tests/Modules
+    swift_tests "$EXPENSIVE_TESTS"
+}
+
 # The smoke test runs separately, because the modules' tests occupy all threads.
 test_modules() {
     local modules status=0
@@ -130,6 +150,7 @@ swift_test() {
     wait "$tests" || status=$?
     if ((status > 128)); then say "Error: the process of the tests ended by signal $((status - 128))"; fi
     skipped_tests "$events"
+    uses_swift_tests "$events"
     [[ -n $(tests_with 'test(Started|Skipped)' "$events") ]] || { say "Error: no test matches $*" && return 1; }
     return "$status"
 }

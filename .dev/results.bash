@@ -4,70 +4,53 @@
 # WHY" if this machine can't run it.
 
 readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/test-logs
-# The parts whose latest run with the same inputs has passed without a skip, for --resume.
-readonly passed_parts=$local/passed-parts
 readonly LEFT_OUT='^(skipped|unsupported): '
-tested_commit=''
-# A line for each part that has run, and the total of their seconds.
-part_durations=() parts_seconds=0
-
-# Prints the current commit, or nothing if the files differ from it.
-clean_commit() {
-    local changes
-    if changes=$(git status --porcelain 2>/dev/null) && [[ -z $changes ]]; then git rev-parse HEAD; fi
-}
-
-# Prints what the result of the current part depends on. Of the manual, that is only the headings and the code blocks,
-# which tests execute, unless the part has the need `manual`.
-part_inputs() {
-    say "$part_title" "$part_programs" "${CARAMELO_SERVERS_RELEASE:-}" "${CARAMELO_UPDATE_FROM:-}"
-    if [[ -n $kubeconfig ]]; then say "$kubeconfig" "${CARAMELO_IMAGE:-}" "${CARAMELO_PREVIOUS_IMAGE:-}"; fi
-    if [[ -e Package.resolved ]]; then cat Package.resolved; fi
-    if part_has manual; then git ls-files --stage && return; fi
-    git ls-files --stage ':!docs' ':!*.md'
-    # shellcheck disable=SC2016 # awk reads it.
-    git ls-files -z 'docs/*.md' | xargs -0 -r awk '/^ *```/ { is_code = !is_code } is_code || /^#/ { print FILENAME, $0 }'
-}
+# Has a line for each part that has run: its number and its duration.
+readonly durations=$local/durations.log
 
 start_results() {
     tested_commit=$(clean_commit)
     [[ -z $resume || -n $tested_commit ]] || die "--resume needs a Git checkout without uncommitted changes"
     : >"$failures"
     : >"$skips"
+    : >"$durations"
     [[ -n $resume ]] || rm -rf "$test_logs"
     mkdir -p "$test_logs" "$passed_parts"
 }
 
-# Runs the command $@ of a part in the empty folder of the tests, and stops whatever it has started.
+# Runs the command $@ of a part in a new folder, and stops whatever it has started.
 run_part() {
-    local name="$part_group: $part_title" log=$CARAMELO_TEST_FOLDER/part.log start=$SECONDS status=0 record
-    local -x CARAMELO_CONFIGURATION=${part_programs/none/debug}
+    local name="$part_group: $part_title" start=$SECONDS status=0 part_logs=$test_logs/$part_group-$part_number
+    local -x CARAMELO_CONFIGURATION=${part_programs/none/debug} CARAMELO_TEST_FOLDER=$CARAMELO_TEST_FOLDER/$part_number
     local -x CARAMELO_TEST_BINARIES=$root/.build/$CARAMELO_CONFIGURATION
+    local log=$CARAMELO_TEST_FOLDER/part.log
     if [[ -n $tested_commit ]]; then
-        record=$passed_parts/$(part_inputs | sha256sum | cut -c 1-32)
-        if [[ -n $resume && -e $record ]]; then step "$name (has passed with this code)" && return; fi
-        rm -f "$record"
+        if [[ -n $resume ]] && has_passed "$@"; then step "$name (has passed with this code)" && return; fi
+        rm -f "$(record_of "$@")"
     fi
     step "$name"
+    rm -rf "$part_logs"
+    mkdir "$CARAMELO_TEST_FOLDER"
     if part_has root && ((EUID != 0)); then set -- say "unsupported: $name: needs root"; fi
     run logged "$log" "$@" || status=$?
     step "$name" | cat - "$log" >>"$test_logs/$part_group.log"
 
     if grep -aE "$LEFT_OUT" "$log" >>"$skips"; then
         grep -qvE "$LEFT_OUT" "$log" || say "not run: $name" >>"$skips"
-    elif ((status == 0)) && [[ -n $tested_commit && $(clean_commit) == "$tested_commit" ]]; then
-        touch "$record"
+    elif ((status == 0)) && [[ -n $tested_commit ]]; then
+        remember_pass "$@"
     fi
     if ((status != 0)); then
+        step "Failed: $name"
         [[ -n $verbose ]] || tail -n 200 "$log"
         say "failed: $name" "$(grep -aE -m 30 '✘|FAILED|^ERROR|[Ee]rror:' "$log" || tail -n 20 "$log")" >>"$failures"
-        keep_logs "$CARAMELO_TEST_FOLDER" "$test_logs/$part_group-$start"
+        keep_logs "$CARAMELO_TEST_FOLDER" "$part_logs/logs"
     elif [[ -z $verbose ]]; then
+        step "Ended: $name"
         grep -aE 'Test run with |^Valid: |^=+ [0-9]+ passed' "$log" | sed -E 's/^=+ | =+$//g; s/^/  /' || true
     fi
-    empty_folder "$CARAMELO_TEST_FOLDER"
-    part_durations+=("$(duration_line $((SECONDS - start)) "$name")")
-    parts_seconds=$((parts_seconds + SECONDS - start))
+    remove_folder "$CARAMELO_TEST_FOLDER"
+    say "$part_number $(duration_line $((SECONDS - start)) "$name")" >>"$durations"
 }
 
 # duration_line SECONDS TEXT
@@ -80,6 +63,7 @@ logged() {
 # Prints how many tests of the part with log $1 have finished: Swift's, pytest's or those of a script.
 count_tests() {
     local events=$CARAMELO_TEST_FOLDER/events.jsonl count
+    printf '%.60s: ' "$part_title"
     if [[ -e $events ]]; then
         say "finished tests: $(tests_with testEnded "$events" | wc -l) of $(tests_with testStarted "$events" | wc -l)"
     elif count=$(grep -acE '::.* (PASSED|FAILED|SKIPPED|ERROR)|^(ok|FAILED) ' "$1"); then
@@ -89,7 +73,7 @@ count_tests() {
     fi
 }
 
-# Prints the last lines, which are what people see of a long run.
+# Prints the last lines, which are what people see of a long run. The first part has started at second $1.
 sum_up() {
     local verdict="The tests passed" status=0 colour=$green
     if [[ -s $skips ]]; then verdict+=", but some were left out"; fi
@@ -99,9 +83,9 @@ sum_up() {
     fi
     if [[ -s $failures ]]; then verdict="The tests failed" status=1; fi
     if ((status)); then colour=$red; fi
-    if ((${#part_durations[@]})); then say "${part_durations[@]}"; fi
-    duration_line "$parts_seconds" "all parts"
-    duration_line $((SECONDS - parts_seconds)) "setup and builds"
+    sort -n "$durations" | cut -d ' ' -f 2-
+    duration_line $((SECONDS - $1)) "all parts, up to $jobs at a time"
+    duration_line "$1" "setup and builds"
     cat "$failures"
     sort -u "$skips"
     step "$colour$verdict$plain: ${names[*]}"

@@ -21,6 +21,7 @@ build_sanitized() {
     local flags=(--product carameloPackageTests) symbol
     if [[ $1 == thread ]]; then
         mkdir -p "$2"
+        uses_checks Sanitizers
         clang -c -fPIC Tests/Checks/Sanitizers/mutex.c -o "$2/mutex.o" || return
         # With the services, for the smoke test.
         flags=(--build-tests -Xlinker "$2/mutex.o")

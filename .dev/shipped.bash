@@ -21,13 +21,13 @@ runs_on() {
 # Runs a script of Tests/Checks/Package in an empty system: test_package DEBIAN-RELEASE SCRIPT [ARGUMENT]
 test_package() {
     # Not in memory: a root folder needs devices and programs.
-    local debian=$local/debian status=0 valid=true
+    local debian=$local/debian-$1-$2 status=0 valid=true
     runs_on "$1" || return 0
     rm -rf --one-file-system "$debian"
     # A machine that uses a snapshot of Debian accepts expired lists of packages, and so must the new system.
     eval "$(apt-config shell valid Acquire::Check-Valid-Until)"
     mmdebstrap --variant=apt --aptopt="Acquire::Check-Valid-Until $valid" "$1" "$debian" &&
-        "Tests/Checks/Package/$2" "$debian" "$release_files" "${@:3}" || status=1
+        run_check "Package/$2" "$debian" "$release_files" "${@:3}" || status=1
     rm -rf --one-file-system "$debian"
     return "$status"
 }

@@ -1,9 +1,12 @@
-# `./dev test`: selects parts of the table in tiers.bash, builds, runs the parts one after the other, and sums up.
+# `./dev test`: selects parts of the table in tiers.bash, builds, runs the parts, and sums up.
 
 readonly TIERS=(edit ci release long)
+# How many parts run at a time. Three parts keep two processors busy, and need about 8 GiB of memory.
+readonly DEFAULT_JOBS=3
 
 test_command() {
     local folder=$local/test names=() filters=() all='' list='' no_skips='' verbose='' debug='' resume='' kubeconfig=''
+    local jobs='' start
     read_test_options "$@"
     if [[ -n $list ]]; then for_each_part print_part && return; fi
     if is_strict && ((EUID == 0)); then export CARAMELO_SERVERS_RELEASE=${CARAMELO_SERVERS_RELEASE:-forky}; fi
@@ -13,8 +16,9 @@ test_command() {
     take_folder "$folder"
     start_results
     prepare_parts
-    for_each_part run_part
-    sum_up
+    start=$SECONDS
+    run run_parts
+    sum_up "$start"
 }
 
 # Sets the local variables of test_command.
@@ -24,12 +28,16 @@ read_test_options() {
     while (($#)); do
         case $1 in
             --no-skips) no_skips=1 ;;
-            --filter | --servers | --kubeconfig)
+            --filter | --jobs | --servers | --kubeconfig)
                 (($# > 1)) || wrong_usage "$1 needs a value"
                 set -- "$1=$2" "${@:3}"
                 continue
                 ;;
             --filter=*) filters+=("${1#*=}") ;;
+            --jobs=*)
+                [[ ${1#*=} =~ ^[1-9][0-9]?$ ]] || wrong_usage "--jobs needs a number from 1 to 99"
+                jobs=${1#*=}
+                ;;
             --kubeconfig=*)
                 # The path is relative to the caller's folder, and the checks run in other folders.
                 kubeconfig=$(cd "$OLDPWD" && realpath -eq -- "${1#*=}") || wrong_usage "--kubeconfig: there is no file '${1#*=}'"
@@ -56,6 +64,8 @@ read_test_options() {
     elif ((${#names[@]} == 0)) && [[ -z $list ]]; then
         names=(edit)
     fi
+    # The output of several parts would be mixed.
+    if [[ -n $verbose ]]; then jobs=${jobs:-1}; else jobs=${jobs:-$DEFAULT_JOBS}; fi
     if is_strict && [[ -n $debug ]]; then
         wrong_usage "the release tier and the long tests test release builds: leave --debug out"
     fi
@@ -71,7 +81,7 @@ is_strict() { is_named release || is_named long; }
 # Calls function $1 for each selected part, with the part's command as arguments, and its columns as variables.
 # Tiers and groups restrict each other. Without names, all parts are selected.
 for_each_part() {
-    local visit=$1 has_tier='' has_group='' name
+    local visit=$1 has_tier='' has_group='' part_number=0 name
     for name in "${names[@]}"; do
         if [[ " ${TIERS[*]} " == *" $name "* ]]; then has_tier=1; else has_group=1; fi
     done
@@ -87,6 +97,7 @@ for_each_part() {
 # A row of the table.
 part() {
     local part_tier=$1 part_group=$2 part_programs=$3 part_needs=$4 part_title=$5
+    part_number=$((part_number + 1))
     if [[ -n $has_tier ]] && ! is_named "$part_tier"; then return; fi
     if [[ -n $has_group ]] && ! is_named "$part_group"; then return; fi
     if [[ -n $debug && $part_programs == release ]]; then part_programs=debug; fi

@@ -18,7 +18,7 @@ declare_parts() {
 }
 
 declare_edit_tier() {
-    part edit quick none lint,contract,manual "Format, scripts, types and links" lint
+    part edit quick none lint,contract,manual "Format, scripts, types and links" with_all_tests lint
     part edit quick debug modules,contract,manual "Generated files" check_generated
     part edit quick none contract,manual "The published contract" python_tests PublishedContract
     part edit quick debug modules,mail "The modules, and a pass through all services with a killed consumer" \
@@ -42,7 +42,7 @@ declare_ci_tier() {
     part ci tools debug tests "The modules of the chaos verifier" \
         swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
     part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
-    part ci services debug tests,mail "The expensive tests of the modules" with_servers swift_tests "$EXPENSIVE_TESTS"
+    part ci services debug tests,mail "The expensive tests of the modules" with_servers test_expensive
     part ci faults debug - "Services killed at crash points" \
         chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
     part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
@@ -81,7 +81,8 @@ declare_release_tier() {
         chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
     part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
     part release faults release alerts "The alerts and the dashboards with Prometheus" python_tests Alerts
-    part release updates release root,previous "A rolling upgrade from the previous release, and a rollback" test_upgrade
+    part release updates release root,previous,alone "A rolling upgrade from the previous release, and a rollback" \
+        test_upgrade
     part release updates release root,previous,pika "Mails beside replicas of the previous release" \
         with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
     part release package release root,artifacts,chart,registry,manual "The files of the release, and publishing them" \
@@ -98,7 +99,7 @@ declare_release_tier() {
 }
 
 declare_long_tests() {
-    part long swift none libraries "Plain swift build and swift test" test_plain_swift
+    part long swift none libraries "Plain swift build and swift test" with_all_tests test_plain_swift
     part long tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
     part long tools debug broken,pika "The verifier finds broken services" python_tests Chaos
     part long optimised release tests "10,000 random commands, and three times as many forecasts" \
@@ -147,6 +148,6 @@ declare_long_tests() {
     part long kubernetes-ipv6 release kubernetes,nodes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
     part long kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
     part long compose release root,artifacts "The release's image and Compose project" \
-        Tests/Checks/Containers/check "$release_files"
-    part long containers none - "The image built by Docker, and docker-compose.yml" Tests/Checks/Containers/check
+        run_check Containers/check "$release_files"
+    part long containers none - "The image built by Docker, and docker-compose.yml" run_check Containers/check
 }

@@ -1,47 +1,13 @@
-"""How `./dev test` selects parts, sums up and resumes, in a copy whose parts only print."""
+"""How `./dev test` selects parts and sums up, in a copy whose parts only print."""
 
 import json
 import re
-import subprocess
 
 import pytest
 
-from harness import output_of, run
+from harness import output_of
 
-TABLE = r"""
-prepare_parts() { :; }
-noted() { echo "$part_title" >>runs.log && "$@"; }
-declare_parts() {
-    part edit quick debug - Passing noted echo "a detail"
-    part ci pages release - Skipping noted say done "skipped: a page: no browser"
-    part ci faults release - Crashing noted bash -c '[[ -e fixed.log ]] || kill -KILL $$'
-    part release faults release - Thorough noted printenv CARAMELO_TEST_BINARIES
-    part release chart none - Partial noted say done "unsupported: a cluster: no root"
-    part release kubernetes none - Impossible noted say "unsupported: a cluster: no root"
-    part long fuzz none - Searching noted true
-    part long keda none - Lacking noted say "unsupported: KEDA: not installed"
-    part edit links none manual Reading noted true
-}
-"""
-
-
-def commit(checkout):
-    output_of("git", "init", cwd=checkout)
-    output_of("git", "add", ".", cwd=checkout)
-    output_of("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false",
-              "commit", "--allow-empty", "--message=Test", cwd=checkout)
-
-
-@pytest.fixture
-def dev_test(checkout):
-    """Returns the status, the output, and the titles of the parts that ran."""
-    (checkout / ".dev/tiers.bash").write_text(TABLE)
-
-    def call(arguments):
-        (checkout / "runs.log").write_text("")
-        done = run(checkout / "dev", "test", *arguments.split(), stderr=subprocess.STDOUT)
-        return done.returncode, done.stdout, " ".join((checkout / "runs.log").read_text().split())
-    return call
+from .conftest import commit
 
 
 @pytest.mark.parametrize("arguments, status, parts, summary", [
@@ -85,7 +51,7 @@ def test_summary_has_the_duration_of_each_part_apart_from_the_builds(dev_test, c
     lines = re.findall(r"^ +(\d+):(\d\d)  (.*)$", dev_test("")[1], re.M)
     seconds = {name: 60 * int(minutes) + int(rest) for minutes, rest, name in lines}
     assert seconds["quick: First"] >= 1 and seconds["quick: Second"] >= 1
-    assert seconds["all parts"] == seconds["quick: First"] + seconds["quick: Second"] < 6000 <= seconds["setup and builds"]
+    assert 2 <= seconds["all parts, up to 1 at a time"] < 6000 <= seconds["setup and builds"]
 
 
 @pytest.mark.parametrize("ends, status, builds", [
@@ -109,45 +75,6 @@ def test_only_a_crash_of_the_package_manager_repeats_the_build(dev_test, checkou
 def test_programs_are_release_builds_unless_debug_is_given(dev_test):
     assert ".build/release\n" in dev_test("faults --verbose")[1]
     assert ".build/debug\n" in dev_test("faults --verbose --debug")[1]
-
-
-def test_resume_repeats_only_failed_and_skipped_parts(dev_test, checkout):
-    commit(checkout)
-    dev_test("faults chart")
-    (checkout / "fixed.log").touch()
-    assert dev_test("faults chart --resume")[2] == "Crashing Partial"
-    assert dev_test("faults chart --resume")[2] == "Partial"
-    (checkout / "fixed.log").unlink()
-    assert dev_test("faults")[2] == "Crashing Thorough"
-    assert dev_test("faults --resume")[2] == "Crashing"
-
-
-def test_resume_ignores_results_of_other_files_and_builds(dev_test, checkout):
-    commit(checkout)
-    dev_test("faults --debug")
-    assert dev_test("faults --resume")[2] == "Crashing Thorough"
-    dev_test("release faults")
-    (checkout / "change").touch()
-    assert "uncommitted changes" in dev_test("release faults --resume")[1]
-    dev_test("release faults")
-    commit(checkout)
-    assert dev_test("release faults --resume")[2] == "Thorough"
-
-
-@pytest.mark.parametrize("path, text, repeated", [
-    ("docs/page.md", "# Title\n\nA corrected sentence.\n\n```sh\ntrue\n```\n", "Reading"),
-    ("README.md", "A new sentence.\n", "Reading"),
-    ("docs/page.md", "# Title\n\nA sentence.\n\n```sh\nfalse\n```\n", "Passing Reading"),
-    ("Package.resolved", "other versions", "Passing Reading"),
-])
-def test_resume_after_a_commit_repeats_only_the_affected_parts(dev_test, checkout, path, text, repeated):
-    (checkout / "docs").mkdir()
-    (checkout / "docs/page.md").write_text("# Title\n\nA sentence.\n\n```sh\ntrue\n```\n")
-    commit(checkout)
-    dev_test("")
-    (checkout / path).write_text(text)
-    commit(checkout)
-    assert dev_test("--resume")[2] == repeated
 
 
 @pytest.fixture
@@ -192,11 +119,13 @@ def test_long_tests_use_the_given_cluster_and_image_only_for_keda(deployments, c
 
 @pytest.mark.parametrize("rate, sent, status", [(1, 900, 1), (100, 300, 1), (10, 6000, 0)])
 def test_chaos_run_needs_enough_commands(checkout, dev_test, rate, sent, status):
-    (checkout / ".dev/tiers.bash").write_text(
-        "prepare_parts() { :; }; run_verifier() { echo Valid; }; declare_parts() { part long chaos release - Run chaos; }")
-    (checkout / ".local/chaos").mkdir(parents=True)
+    (checkout / ".dev/tiers.bash").write_text("""
+        prepare_parts() { :; }
+        run_verifier() { echo Valid && mkdir "$2" && cp report.json "$2"; }
+        declare_parts() { part long chaos release - Run chaos; }
+    """)
     report = {"setup": {"rate": rate}, "counts": {"commands": {"booking.request": sent - 50, "booking.cancel": 50}}}
-    (checkout / ".local/chaos/report.json").write_text(json.dumps(report))
+    (checkout / "report.json").write_text(json.dumps(report))
     actual_status, output, _ = dev_test("long")
     assert (actual_status, "prove too little" in output) == (status, status == 1), output
 
