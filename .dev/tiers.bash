@@ -7,6 +7,9 @@
 # `debug` only if the part needs crash points (the fault `gaps`) or runs no service. needs.bash defines the NEEDS, and
 # parts.bash most of the commands.
 #
+# Several parts of `ci` and `release` run at a time (schedule.bash). The longest parts come first, so that no part runs
+# on long after the others have ended.
+#
 # A check runs once for each configuration that can change its result. The three tiers cover the oldest and the newest
 # supported servers, and the long tests cover the versions between them.
 
@@ -27,32 +30,32 @@ declare_edit_tier() {
 
 # With the first tier and all builds, it must take less than 90 minutes on 2 cores.
 declare_ci_tier() {
-    part ci tools none contract "./dev and the generators" python_tests Dev
-    part ci demo none mail "The demo" env -u CARAMELO_SMALL_BROKER ./dev demo
-    part ci services release tests,mail "Bookings, flights, trips, logins and random commands" \
-        with_servers swift_tests "$(tests_in Basics)" '^ModelTests\.'
-    part ci services release tests,integration "Import, mail, traces, language models and broker users" \
-        with_servers swift_tests "$(tests_in Services)"
-    part ci services debug tests,mail "The SMTP client" swift_tests '^SMTPTests\.'
-    part ci statistics release tests "Statistics" with_servers swift_tests "$(tests_in Statistics)"
-    part ci faults debug tests,integration "The PostgreSQL and Redis clients" \
-        with_servers swift_tests '^(Postgres|Redis)Tests\.'
     part ci faults release tests,integration "Alarms, TLS, failovers and quarantine" \
         with_servers swift_tests "$(tests_in Faults)"
-    part ci tools debug tests "The modules of the chaos verifier" \
-        swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
-    part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
-    part ci services debug tests,mail "The expensive tests of the modules" with_servers test_expensive
-    part ci faults debug - "Services killed at crash points" \
-        chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
-    part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
+    part ci services release tests,integration "Import, mail, traces, language models and broker users" \
+        with_servers swift_tests "$(tests_in Services)"
     part ci examples release examples,contract "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
-    part ci examples debug modules,manual "The manual's Swift code and the library's DocC catalogues" python_tests Library
-    part ci examples none shells,manual "The manual's shell commands in Bash and zsh" python_tests Manual
+    part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
     part ci releases release examples,manual "The commands, library and stored data of every release" \
         python_tests Releases
     part ci chart none chart,manual "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
+    part ci services release tests,mail "Bookings, flights, trips, logins and random commands" \
+        with_servers swift_tests "$(tests_in Basics)" '^ModelTests\.'
+    part ci statistics release tests "Statistics" with_servers swift_tests "$(tests_in Statistics)"
+    part ci services debug tests,mail "The expensive tests of the modules" with_servers test_expensive
+    part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
+    part ci faults debug - "Services killed at crash points" \
+        chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
+    part ci faults debug tests,integration "The PostgreSQL and Redis clients" \
+        with_servers swift_tests '^(Postgres|Redis)Tests\.'
+    part ci demo none mail "The demo" env -u CARAMELO_SMALL_BROKER ./dev demo
+    part ci tools none contract "./dev and the generators" python_tests Dev
+    part ci services debug tests,mail "The SMTP client" swift_tests '^SMTPTests\.'
+    part ci examples debug modules,manual "The manual's Swift code and the library's DocC catalogues" python_tests Library
+    part ci tools debug tests "The modules of the chaos verifier" \
+        swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
+    part ci examples none shells,manual "The manual's shell commands in Bash and zsh" python_tests Manual
 }
 
 # After its builds, it must take less than 90 minutes on 2 cores. It may need root and any Kubernetes cluster, but
