@@ -2,4 +2,5 @@
 
 import pytest
 
-pytest.register_assert_rewrite("Examples.checkout_stage", "Examples.manage_stage")
+pytest.register_assert_rewrite(
+    "Examples.checkout_stage", "Examples.manage_stage", "Examples.rehearsals", "Examples.terminal")

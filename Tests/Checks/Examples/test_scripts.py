@@ -8,7 +8,7 @@ SCRIPTS = [*(f"check {language}" for language in ("swift", "java", "go", "python
 
 
 @pytest.mark.parametrize("example_script", SCRIPTS, ids=lambda script: script.replace(" ", "-"))
-def test_script(script_result, example_script):
-    status, log = script_result(example_script)
+def test_script(scripts, example_script):
+    status, log = scripts.result(example_script)
     assert status == 0, log.read_text(errors="replace")
     run_check("cat", log)  # Reports the script's skips.
