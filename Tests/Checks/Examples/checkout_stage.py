@@ -128,7 +128,7 @@ class Stage(contextlib.ExitStack):
     def wait_for_locks(self):
         """Waits until PostgreSQL has noticed that the process is gone."""
         eventually(lambda: not self.sql("""SELECT 1 FROM pg_locks JOIN pg_database d ON d.oid = database
-            WHERE locktype = 'advisory' AND datname = current_database()"""))
+            WHERE locktype = 'advisory' AND datname = current_database()"""), interval=0.01)
 
     def assert_recovery(self, state, reason="", payment=None, taken=0):
         """Runs `recover`, and checks the order, the payment (charged, refunded) and the seats."""

@@ -10,6 +10,11 @@ trap 'stop_background; stop_proxy; rm -rf "$work"' EXIT
 readonly HANG=300
 export TIMEOUT=$HANG
 
+# Debian's /usr/bin/psql is a Perl wrapper, which needs several times as long to start as psql itself.
+for program in /usr/lib/postgresql/*/bin/psql; do
+    if [[ -x $program ]]; then hash -p "$program" psql; fi
+done
+
 # Host, port and virtual host, as they stand behind the login.
 broker=${AMQP_URL%%,*}
 broker=${broker##*@}

@@ -42,7 +42,7 @@ check_tls() {
         go) reason=x509: ;;
     esac
     if [[ $2 == first_booking ]]; then status=1; fi
-    make_certificate
+    make_certificate "$1"
     start_proxy tls
     named=${proxy_url/127.0.0.1/localhost}
     AMQP_URL=$named expect "a certificate of nobody" "$status" "$reason" "$@"
@@ -54,12 +54,12 @@ check_tls() {
     stop_proxy
 }
 
+# make_certificate LANGUAGE: Java also needs a trust store.
 make_certificate() {
-    [[ ! -e $work/server.pem ]] || return 0
-    openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost -addext subjectAltName=DNS:localhost \
-        -keyout "$work/server.key" -out "$work/server.pem" 2>/dev/null
-    if command -v keytool >/dev/null; then
+    [[ -e $work/server.pem ]] ||
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=localhost \
+            -addext subjectAltName=DNS:localhost -keyout "$work/server.key" -out "$work/server.pem" 2>/dev/null
+    [[ $1 != java || -e $work/trust.p12 ]] ||
         keytool -importcert -noprompt -file "$work/server.pem" -keystore "$work/trust.p12" -storetype PKCS12 \
             -storepass trusted 2>/dev/null
-    fi
 }

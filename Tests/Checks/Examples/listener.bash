@@ -17,7 +17,7 @@ check_listener() {
     deliver_event cancelled cancelled "$id.2"
     deliver_event changed confirmed "$id.2" 2
     # A real change comes last, by the binding that helm/publishers has made.
-    bookings change "$2" --name "Eva O'Neill" --publisher "$publisher" >/dev/null </dev/null
+    bookings change "$2" --name "Eva O'Neill" --publisher "$publisher" --timeout "$HANG" >/dev/null </dev/null
     expect_lines "$1: survives unknown messages, and hears of a change" 1 "^changed $2\\b"
     expect_order "$1: stores a change" "$2" "confirmed|Eva O'Neill"
     expect_order "$1: keeps the latest change" "$id.1" "confirmed|changed 2"
@@ -30,15 +30,16 @@ expect_order() {
     expect_equal "$1" "$(sql "SELECT state, booking::json ->> 'passenger_name' FROM orders WHERE request_id = '$2'")" "$3"
 }
 
-# deliver BODY: puts a message into the publisher's queue.
+# deliver BODY: puts a message into the publisher's queue. Quotation marks are the only characters that it escapes.
 deliver() {
-    manage POST "exchanges/$vhost/amq.default/publish" "$(jq -n --arg body "$1" \
-        --arg queue "$publisher.outcomes" '{routing_key: $queue, payload: $body, payload_encoding: "string", properties: {}}')"
+    manage POST "exchanges/$vhost/amq.default/publish" "$(printf \
+        '{"routing_key": "%s", "payload": "%s", "payload_encoding": "string", "properties": {}}' \
+        "$publisher.outcomes" "${1//\"/\\\"}")"
 }
 
 # deliver_event KIND STATUS REQUEST_ID [CHANGE]: the passenger's name tells the event, such as `changed 2`.
 deliver_event() {
-    deliver "$(jq -n --arg kind "$1" --arg status "$2" --arg id "$3" --argjson change "${4:-null}" '
-        {event: "booking.\($kind)", $status, request_id: $id, passenger_name: $kind, total_price: 100}
-        | if $change then . + {$change, passenger_name: "\($kind) \($change)"} else . end')"
+    local name=$1${4:+ ${4//\"/}}
+    deliver "$(printf '{"event": "booking.%s", "status": "%s", "request_id": "%s", "passenger_name": "%s", %s%s}' \
+        "$1" "$2" "$3" "$name" '"total_price": 100' "${4:+, \"change\": $4}")"
 }

@@ -12,8 +12,12 @@ STEP, DIFFERENCE = 1000000, 1900000
 
 
 class TripStage(Stage):
+    # For each publisher, the query for the last page of its ledger that has been read. Later trips begin there.
+    last_pages = {}
+
     def buy(self, step=STEP, **fields):
         """Sells a return trip, and schedules a third flight whose fare differs by `step`."""
+        self.first_page = self.last_pages.get(self.publisher.name, {})
         self.prepare(FAMILY, flights=2)
         self.out, self.back, self.new = (f"{self.order}-{number}" for number in range(3))
         self.reschedule(self.back, departs_at="2099-03-22T15:00:00Z")
@@ -43,13 +47,14 @@ class TripStage(Stage):
 
     def ledger(self):
         """The sum of the trip's rows in the publisher's ledger."""
-        query, total = {}, 0
+        query, total = self.first_page, 0
         while True:
             page = self.publisher.ask("query.sales", query)
             total += sum(row["total_price"] for row in page["sales"] if row.get("group_id") == self.group)
             if "next" not in page:
+                self.last_pages[self.publisher.name] = query
                 return total
-            query["after"] = page["next"]
+            query = {"after": page["next"]}
 
     def assert_settled(self, orders, flights, charged=0, refunded=0):
         """Runs `recover`, and checks the orders, the family's flights, and the payments since the sale."""

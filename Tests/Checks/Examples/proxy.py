@@ -11,6 +11,7 @@ import re
 import socket
 import ssl
 import sys
+import time
 import urllib.parse
 import urllib.request
 
@@ -39,9 +40,10 @@ def close_by_management(port):
                 url = f"{address.geturl()}/api/connections/{name}"
                 opener.open(urllib.request.Request(url, method="DELETE"))
                 return
+        time.sleep(0.1)
 
 
-async def upwards(reader, writer, client):
+async def upwards(reader, writer):
     global published
     while data := await reader.read(65536):
         if not done and not published and REQUEST.search(data):
@@ -51,9 +53,6 @@ async def upwards(reader, writer, client):
                 await asyncio.get_running_loop().run_in_executor(None, close_by_management, port)
                 happened()
                 continue  # the request never gets there
-            if fault == "unconfirmed":
-                # Late enough for the broker to have the whole request.
-                asyncio.get_running_loop().call_later(0.5, lambda: (happened(), client.close(), writer.close()))
         if fault == "misdirected" and published and not done and b"amq.gen-" in data:
             data = data.replace(b"amq.gen-", b"nowhere-")  # in the request's reply_to
             happened()
@@ -64,12 +63,12 @@ async def upwards(reader, writer, client):
 async def downwards(reader, writer, server):
     while data := await reader.read(65536):
         if published and not done:
-            if fault == "unconfirmed":
-                continue
-            if fault == "unanswered" and b'confirmed"' in data:
+            if fault == "unconfirmed" and ACK in data or fault == "unanswered" and b'confirmed"' in data:
                 happened()
                 server.close()
                 break
+            if fault == "unconfirmed":
+                continue
             if fault == "nacked" and ACK in data:
                 data = data.replace(ACK, NACK, 1)
                 happened()
@@ -79,9 +78,7 @@ async def downwards(reader, writer, server):
 
 async def serve(reader, writer):
     from_broker, to_broker = await asyncio.open_connection(broker.hostname, broker.port or 5672)
-    await asyncio.gather(
-        upwards(reader, to_broker, writer), downwards(from_broker, writer, to_broker), return_exceptions=True
-    )
+    await asyncio.gather(upwards(reader, to_broker), downwards(from_broker, writer, to_broker), return_exceptions=True)
 
 
 async def main():
