@@ -34,7 +34,7 @@ declare_ci_tier() {
         with_servers swift_tests "$(tests_in Faults)"
     part ci services release tests,integration "Import, mail, traces, language models and broker users" \
         with_servers swift_tests "$(tests_in Services)"
-    part ci examples release examples,contract "The live contract, the examples, SQL plans, priorities and mails" \
+    part ci examples release examples,contract,manual "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
     part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
     part ci releases release examples,manual "The commands, library and stored data of every release" \
