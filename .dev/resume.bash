@@ -46,7 +46,8 @@ shared_inputs() {
     if part_has manual; then git ls-files --stage "${others[@]}" && return; fi
     git ls-files --stage "${others[@]}" ':!docs' ':!*.md'
     # shellcheck disable=SC2016 # awk reads it.
-    git ls-files -z 'docs/*.md' | xargs -0 -r awk '/^ *```/ { is_code = !is_code } is_code || /^#/ { print FILENAME, $0 }'
+    git ls-files -z 'docs/*.md' |
+        xargs -0 -r awk '/^ *```/ { is_code = !is_code } is_code || /^#/ { print FILENAME, $0 }'
 }
 
 # --- A part's own tests ----------------------------------------------------------------------------------------------

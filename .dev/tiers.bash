@@ -61,44 +61,44 @@ declare_ci_tier() {
 # After its builds, it must take less than 90 minutes on 2 cores. It may need root and any Kubernetes cluster, but
 # nothing else that an ordinary machine lacks.
 declare_release_tier() {
-    part release letters release tests,power "Dead letters" \
-        with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
     part release users release root,tests,integration,power,pika \
         "All integration tests with the oldest servers and the least permissions" \
         with CARAMELO_SERVERS_RELEASE=bookworm with CARAMELO_TEST_BROKER_USERS=1 \
         with_servers swift_tests '^IntegrationTests\.'
-    part release broker release pika "Broker setup, publishers and the doctor" python_tests Broker
-    part release broker release root,pika "Broker setup with the oldest broker" \
-        with CARAMELO_SERVERS_RELEASE=bookworm python_tests Broker
-    part release pages release browser,pika "The web pages in a browser" python_tests Page
-    part release releases release examples "The examples of every release" long_python_tests Releases
-    part release examples none shells "The manual's restores, with good and bad dumps" long_python_tests Manual
-    part release faults release - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
-        kill,kill-all,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
-    # Long enough to cut off booking-intake in both ways, and stats in one.
-    part release faults release - "A PostgreSQL failover, and disconnected replicas" \
-        chaos --seconds 21 --rate 50 --faults postgres-failover,cut-off
-    part release faults release - "Refused events, locked rows, a dump and logical replication" \
-        chaos --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
-    part release faults release - "Too few database connections" \
-        chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
-    part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
-    part release faults release alerts "The alerts and the dashboards with Prometheus" python_tests Alerts
-    part release updates release root,previous,alone "A rolling upgrade from the previous release, and a rollback" \
-        test_upgrade
-    part release updates release root,previous,pika "Mails beside replicas of the previous release" \
-        with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
-    part release package release root,artifacts,chart,registry,manual "The files of the release, and publishing them" \
-        python_tests Artifacts
-    part release package release root,artifacts "The Debian package and the commands in an empty $(this_debian)" \
-        test_package "$(this_debian)" check
-    part release package release root,artifacts,previous,mail "An upgrade by apt on trixie, and a downgrade" \
-        test_package trixie upgrade "$(previous_files)"
     part release kubernetes release kubernetes,artifacts "The chart in a cluster" test_kubernetes
     part release kubernetes release kubernetes,artifacts,previous "An upgrade by Helm, and a rollback" \
         with "CARAMELO_PREVIOUS_FILES=$(previous_files)" test_kubernetes --upgrade
     part release kubernetes-prod release kubernetes,artifacts "The manual's steps to production" \
         test_kubernetes --production
+    part release releases release examples "The examples of every release" long_python_tests Releases
+    part release faults release alerts "The alerts and the dashboards with Prometheus" python_tests Alerts
+    part release letters release tests,power "Dead letters" \
+        with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
+    part release package release root,artifacts,previous,mail "An upgrade by apt on trixie, and a downgrade" \
+        test_package trixie upgrade "$(previous_files)"
+    part release package release root,artifacts "The Debian package and the commands in an empty $(this_debian)" \
+        test_package "$(this_debian)" check
+    part release broker release root,pika "Broker setup with the oldest broker" \
+        with CARAMELO_SERVERS_RELEASE=bookworm python_tests Broker
+    part release broker release pika "Broker setup, publishers and the doctor" python_tests Broker
+    part release pages release browser,pika "The web pages in a browser" python_tests Page
+    part release faults release - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
+        kill,kill-all,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
+    part release faults release - "Refused events, locked rows, a dump and logical replication" \
+        chaos --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
+    part release faults release - "Too few database connections" \
+        chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
+    # Long enough to cut off booking-intake in both ways, and stats in one.
+    part release faults release - "A PostgreSQL failover, and disconnected replicas" \
+        chaos --seconds 21 --rate 50 --faults postgres-failover,cut-off
+    part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
+    part release updates release root,previous,pika "Mails beside replicas of the previous release" \
+        with "CARAMELO_TEST_PREVIOUS_BINARIES=$(previous_programs)" python_tests Checkout/test_mails.py
+    part release package release root,artifacts,chart,registry,manual "The files of the release, and publishing them" \
+        python_tests Artifacts
+    part release examples none shells "The manual's restores, with good and bad dumps" long_python_tests Manual
+    part release updates release root,previous,alone "A rolling upgrade from the previous release, and a rollback" \
+        test_upgrade
 }
 
 declare_long_tests() {
