@@ -23,7 +23,7 @@ run_part() {
     local name="$part_group: $part_title" start=$SECONDS status=0 part_logs=$test_logs/$part_group-$part_number
     local -x CARAMELO_CONFIGURATION=${part_programs/none/debug} CARAMELO_TEST_FOLDER=$CARAMELO_TEST_FOLDER/$part_number
     local -x CARAMELO_TEST_BINARIES=$root/.build/$CARAMELO_CONFIGURATION
-    local log=$CARAMELO_TEST_FOLDER/part.log
+    local log=$CARAMELO_TEST_FOLDER/part.log own_tests=$CARAMELO_TEST_FOLDER/own-tests
     if [[ -n $tested_commit ]]; then
         if [[ -n $resume ]] && has_passed "$@"; then step "$name (has passed with this code)" && return; fi
         rm -f "$(record_of "$@")"

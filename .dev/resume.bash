@@ -6,7 +6,7 @@
 readonly passed_parts=$local/passed-parts
 # The files that matter only to the parts that name them with uses_tests.
 readonly TEST_FILES=('Tests/Checks/[A-Z]*/*' 'Tests/*Tests.swift' 'Tests/*Tests+*.swift')
-# An exception, which all parts depend on.
+# The only file among them on which all parts depend.
 readonly RELEASE_LIST=Releases/releases.txt
 tested_commit=''
 
@@ -24,10 +24,9 @@ has_passed() {
 }
 
 remember_pass() {
-    local tests=$CARAMELO_TEST_FOLDER/own-tests
     [[ $(clean_commit) == "$tested_commit" ]] || return 0
-    touch "$tests"
-    { checksum_of_files <"$tests" && cat "$tests"; } >"$(record_of "$@")"
+    touch "$own_tests"
+    { checksum_of_files <"$own_tests" && cat "$own_tests"; } >"$(record_of "$@")"
 }
 
 record_of() { say "$passed_parts/$(shared_inputs "$@" | sha256sum | cut -c 1-32)"; }
@@ -52,8 +51,8 @@ shared_inputs() {
 
 # --- A part's own tests ----------------------------------------------------------------------------------------------
 
-# Adds the files that Git's pathspecs $@ match to the tests of the running part.
-uses_tests() { say "$@" >>"$CARAMELO_TEST_FOLDER/own-tests"; }
+# Adds the files that Git's pathspecs $@ match to the tests of the running part, if any.
+uses_tests() { say "$@" >>"${own_tests:-/dev/null}"; }
 
 # Adds the folders $@ of Tests/Checks, and the support code in other folders that they use, directly or not.
 uses_checks() (
