@@ -84,7 +84,7 @@ sum_up() {
     if [[ -s $failures ]]; then verdict="The tests failed" status=1; fi
     if ((status)); then colour=$red; fi
     sort -n "$durations" | cut -d ' ' -f 2-
-    duration_line $((SECONDS - $1)) "all parts, up to $jobs at a time"
+    duration_line $((SECONDS - $1)) "all parts together"
     duration_line "$1" "setup and builds"
     cat "$failures"
     sort -u "$skips"

@@ -51,7 +51,7 @@ def test_summary_has_the_duration_of_each_part_apart_from_the_builds(dev_test, c
     lines = re.findall(r"^ +(\d+):(\d\d)  (.*)$", dev_test("")[1], re.M)
     seconds = {name: 60 * int(minutes) + int(rest) for minutes, rest, name in lines}
     assert seconds["quick: First"] >= 1 and seconds["quick: Second"] >= 1
-    assert 2 <= seconds["all parts, up to 1 at a time"] < 6000 <= seconds["setup and builds"]
+    assert 2 <= seconds["all parts together"] < 6000 <= seconds["setup and builds"]
 
 
 @pytest.mark.parametrize("ends, status, builds", [
