@@ -44,13 +44,13 @@ declare_ci_tier() {
         with_servers swift_tests "$(tests_in Basics)" '^ModelTests\.'
     part ci statistics release tests "Statistics" with_servers swift_tests "$(tests_in Statistics)"
     part ci services debug tests,mail "The expensive tests of the modules" with_servers test_expensive
+    part ci tools none contract "./dev and the generators" python_tests Dev
     part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
     part ci faults debug - "Services killed at crash points" \
         chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
     part ci faults debug tests,integration "The PostgreSQL and Redis clients" \
         with_servers swift_tests '^(Postgres|Redis)Tests\.'
     part ci demo none mail "The demo" env -u CARAMELO_SMALL_BROKER ./dev demo
-    part ci tools none contract "./dev and the generators" python_tests Dev
     part ci services debug tests,mail "The SMTP client" swift_tests '^SMTPTests\.'
     part ci examples debug modules,manual "The manual's Swift code and the library's DocC catalogues" python_tests Library
     part ci tools debug tests "The modules of the chaos verifier" \

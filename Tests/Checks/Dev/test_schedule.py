@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from harness import HANG, eventually, run
+from harness import HANG, eventually, output_of, run
 
 # `meet NAME...` ends only when the named parts have started.
 TOOLS = r"""
@@ -13,6 +13,8 @@ prepare_parts() { :; }
 noted() { echo "+$part_title" >>runs.log && "$@" && sleep 0.5 && say "-$part_title" >>runs.log; }
 meet() { for name; do until grep -qx "+$name" runs.log; do sleep 0.05; done; done; }
 """
+# The tests themselves may run in the background of a shell, which makes them ignore SIGINT.
+INTERRUPTIBLE = ["env", "--default-signal=INT"]
 
 
 def declare(checkout, parts):
@@ -61,9 +63,9 @@ def test_a_failure_names_its_part_and_keeps_only_its_logs(dev_test, checkout):
     assert {path.name for path in checkout.glob(".local/test-logs/*/logs/*")} == {"a.log", "part.log"}
 
 
-def test_programs_of_a_part_can_be_interrupted(dev_test, checkout):
+def test_programs_of_a_part_can_be_interrupted(checkout):
     declare(checkout, "part ci faults none - A python3 -c 'import signal; assert signal.getsignal(2) != signal.SIG_IGN'")
-    assert dev_test("ci")[0] == 0
+    output_of(*INTERRUPTIBLE, checkout / "dev", "test", "ci")
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
@@ -79,7 +81,7 @@ def test_an_interrupt_ends_all_parts_and_their_servers(checkout, number):
     """)
     pids = checkout / "pids.log"
     pids.touch()
-    with subprocess.Popen([checkout / "dev", "test", "ci"], stdout=subprocess.DEVNULL) as process:
+    with subprocess.Popen([*INTERRUPTIBLE, checkout / "dev", "test", "ci"], stdout=subprocess.DEVNULL) as process:
         eventually(lambda: len(pids.read_text().split()) == 4)
         process.send_signal(number)
         assert process.wait(HANG) == 128 + number
