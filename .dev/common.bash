@@ -114,7 +114,7 @@ stop_folder() {
     if [[ -d $1/tests ]]; then remove_folder "$1/tests"; fi
 }
 
-# Stops what runs in folder $1, and the servers that parts and single tests keep in folders below it, and deletes the data.
+# Stops what runs in folder $1, and the servers of parts and single tests in folders below it, and deletes the data.
 empty_folder() {
     local file
     for file in "$1"{,/*,/*/*}/port; do

@@ -25,11 +25,8 @@ start_part() {
     if [[ $part_tier == @(edit|long) ]]; then part_needs+=,alone; fi
     if [[ $started == *" $part_number "* ]] || ! may_start; then return; fi
     started+="$part_number "
-    # Without job control, the part's programs would ignore SIGINT.
-    set -m
     run_part "$@" &
     needs_of[$!]=$part_needs
-    set +m
 }
 
 may_start() {
