@@ -1,7 +1,7 @@
 # `./dev test`: selects parts of the table in tiers.bash, builds, runs the parts, and sums up.
 
 readonly TIERS=(edit ci release long)
-# How many parts run at a time. Three parts keep two processors busy, and need about 8 GiB of memory.
+# How many parts run at a time. Three parts keep two processors busy, and need about 5 GiB of memory.
 readonly DEFAULT_JOBS=3
 
 test_command() {
