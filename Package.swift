@@ -125,7 +125,7 @@ let package = Package(
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Locking"),
         shared("Tools/Random"),
-        shared("Drivers/Connections", ["CarameloLocking"]),
+        shared("Drivers/Connections", ["CarameloCCrypto", "CarameloLocking"]),
         shared("Contract"),
         shared("Time", ["CarameloContract", "CarameloLocking"]),
         shared("Drivers/AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
@@ -252,7 +252,9 @@ let editTests = [
     support(
         "Tests/Support", ["CarameloAMQP", "CarameloContract", "CarameloHarness", "CarameloRuntime"],
         except: ["moving_address.py", "extra-server"]),
-    tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
+    tests(
+        "Connections",
+        ["CarameloAMQP", "CarameloCCrypto", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
     tests("Contract", ["CarameloClient", "CarameloRandom", "CarameloSupport"]),
     tests("AMQP"),
     tests("CommandLine", ["CarameloLanguages"]),

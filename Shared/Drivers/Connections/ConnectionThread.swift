@@ -1,3 +1,4 @@
+import CarameloCCrypto
 import CarameloLocking
 import Glibc
 
@@ -46,6 +47,9 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
     /// Starts the thread.
     /// - Parameter name: shown by tools such as `top -H`; at most 15 bytes are kept.
     package init(name: String) {
+        // The thread is detached, so it may still use OpenSSL while the process exits. By default, OpenSSL frees its
+        // global state at exit, which would crash the thread. Only the first initialization can disable that.
+        OPENSSL_init_crypto(UInt64(OPENSSL_INIT_NO_ATEXIT), nil)
         var ends: [Int32] = [-1, -1]
         let pipeStatus = pipe(&ends)
         precondition(pipeStatus == 0, "cannot create a pipe (errno \(errno))")

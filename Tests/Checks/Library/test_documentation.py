@@ -34,7 +34,7 @@ def swift_blocks():
 
 
 def search_paths(binaries):
-    return ["-I", binaries / "Modules", "-I", ROOT / "Shared/Drivers/C/RabbitMQ"]
+    return ["-I", binaries / "Modules", "-I", ROOT / "Shared/Drivers/C/RabbitMQ", "-I", ROOT / "Shared/Drivers/C/Crypto"]
 
 
 @pytest.mark.parametrize("page, code", swift_blocks())

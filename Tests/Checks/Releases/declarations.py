@@ -29,7 +29,8 @@ def read_graphs(modules: pathlib.Path) -> tuple[dict[str, Any], list[Any]]:
         for module in PRODUCT + BELOW:
             output_of(
                 "swift", "symbolgraph-extract", "-module-name", module, "-target", target, "-output-dir", folder,
-                "-I", modules, "-I", ROOT / "Shared/Drivers/C/RabbitMQ", "-skip-synthesized-members")
+                "-I", modules, "-I", ROOT / "Shared/Drivers/C/RabbitMQ", "-I", ROOT / "Shared/Drivers/C/Crypto",
+                "-skip-synthesized-members")
         for path in sorted(pathlib.Path(folder).glob("*.json")):
             graph = json.loads(path.read_text(encoding="utf-8"))
             for symbol in graph["symbols"]:

@@ -1,3 +1,4 @@
+import CarameloCCrypto
 import CarameloConnections
 import CarameloSupport
 import Glibc
@@ -8,6 +9,17 @@ import Testing
 struct ConnectionThreadTests {
     private final class Calls: Sendable {
         let count = Atomic(0)
+    }
+
+    @Test("can use OpenSSL while the process exits")
+    func exiting() async {
+        await #expect(processExitsWith: .success) {
+            // Exit handlers run in reverse order, so this handler runs after any handler of OpenSSL.
+            atexit { if SSL_CTX_new(TLS_client_method()) == nil { _exit(1) } }
+            let thread = ConnectionThread(name: "tests")
+            await Task(executorPreference: thread) { SSL_CTX_free(SSL_CTX_new(TLS_client_method())) }.value
+            exit(0)
+        }
     }
 
     @Test("calls the watcher of a silent socket, however often jobs arrive", arguments: [0, 10])

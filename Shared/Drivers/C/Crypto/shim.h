@@ -1,4 +1,4 @@
-// What the modules Management, Redis and WebPages need of OpenSSL; no other module imports it.
+// What the modules Connections, Management, Redis and WebPages need of OpenSSL; no other module imports it.
 #pragma once
 
 #include <openssl/crypto.h>
