@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -158,8 +158,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -181,8 +181,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -222,8 +222,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -263,8 +263,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -304,8 +304,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -345,8 +345,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -363,8 +363,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -383,8 +383,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -406,8 +406,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -421,8 +421,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -596,8 +596,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -625,8 +625,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -640,8 +640,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -829,8 +829,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -910,8 +910,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -926,8 +926,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.3.0
-            app.kubernetes.io/version: 1.3.0
+            helm.sh/chart: caramelo-1.4.0
+            app.kubernetes.io/version: 1.4.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1045,8 +1045,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1060,8 +1060,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-1.3.0
-        app.kubernetes.io/version: 1.3.0
+        helm.sh/chart: caramelo-1.4.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1074,8 +1074,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.3.0
-            app.kubernetes.io/version: 1.3.0
+            helm.sh/chart: caramelo-1.4.0
+            app.kubernetes.io/version: 1.4.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1171,8 +1171,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1214,8 +1214,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.3.0
-    helm.sh/chart: caramelo-1.3.0
+    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-1.4.0
     release: prometheus
 spec:
   groups:
@@ -1250,8 +1250,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.3.0
-    helm.sh/chart: caramelo-1.3.0
+    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-1.4.0
     release: prometheus
 spec:
   selector:
@@ -1288,8 +1288,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.3.0
-    helm.sh/chart: caramelo-1.3.0
+    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-1.4.0
     release: prometheus
 spec:
   groups:
@@ -1618,8 +1618,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.3.0
-    helm.sh/chart: caramelo-1.3.0
+    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-1.4.0
     release: prometheus
 spec:
   selector:
@@ -1647,8 +1647,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1699,8 +1699,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1763,8 +1763,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1813,8 +1813,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1869,8 +1869,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1924,8 +1924,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1974,8 +1974,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2031,8 +2031,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2064,8 +2064,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2158,8 +2158,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2196,8 +2196,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2219,8 +2219,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2252,8 +2252,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2276,8 +2276,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2306,8 +2306,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2334,8 +2334,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2450,8 +2450,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2475,7 +2475,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2641,8 +2641,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2656,8 +2656,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2678,8 +2678,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2703,7 +2703,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2855,8 +2855,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2870,8 +2870,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2892,8 +2892,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2917,7 +2917,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3076,8 +3076,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3091,8 +3091,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3113,8 +3113,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3137,7 +3137,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3303,8 +3303,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3318,8 +3318,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3340,8 +3340,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3365,7 +3365,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3529,8 +3529,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3544,8 +3544,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3566,8 +3566,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3591,7 +3591,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3748,8 +3748,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3763,8 +3763,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3785,8 +3785,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3810,7 +3810,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.3.0
+        app.kubernetes.io/version: 1.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -4043,8 +4043,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4058,8 +4058,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.3.0
-    app.kubernetes.io/version: 1.3.0
+    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 1.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
