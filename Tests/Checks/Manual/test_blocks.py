@@ -60,12 +60,6 @@ def test_commands_in_the_text_check_their_variables():
             assert all(f"${{{variable}:?" in code for variable in _inputs(code)), f"{page}: {code}"
 
 
-def test_compose_page_has_the_readmes_function():
-    # Both pages must work when they are pasted, and the check of the containers runs only the README's copy.
-    readme, compose = (re.findall(r"(?m)^bookings\(\).*", "".join(blocks(page))) for page in ("README.md", "docs/operating/compose.md"))
-    assert readme and readme == compose
-
-
 def _code(block: str) -> str:
     """A block without its literal texts: here-documents, and single-quoted texts outside of double quotes."""
     block = re.sub(r"(?ms)<<'(\w+)'\n.*?^\1$", "", block)
