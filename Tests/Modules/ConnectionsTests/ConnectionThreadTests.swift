@@ -15,7 +15,10 @@ struct ConnectionThreadTests {
     func exiting() async {
         await #expect(processExitsWith: .success) {
             // Exit handlers run in reverse order, so this handler runs after any handler of OpenSSL.
-            atexit { if SSL_CTX_new(TLS_client_method()) == nil { _exit(1) } }
+            atexit {
+                guard let context = SSL_CTX_new(TLS_client_method()) else { _exit(1) }
+                SSL_CTX_free(context)
+            }
             let thread = ConnectionThread(name: "tests")
             await Task(executorPreference: thread) { SSL_CTX_free(SSL_CTX_new(TLS_client_method())) }.value
             exit(0)
