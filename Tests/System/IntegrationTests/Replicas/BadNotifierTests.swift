@@ -98,6 +98,8 @@ struct BadNotifierTests {
             try await system.ready()
             let sender = try system.start("notifier", environment: settings(server))
             try await system.ready()
+            // A replica that already logs mails polls for other replicas, so it notices the sender with a delay.
+            try await eventually("the first replica notices the sender") { early.logged.contains("mails are left to") }
             let late = try system.start("notifier")
             try await system.ready()
             for _ in 0..<20 { try await causeMail(system) }
