@@ -48,7 +48,9 @@ def book(shop, mailboxes, name, **fields):
 
 def test_calendar_version_ignores_the_clock_of_notifier(installation, shop, mailboxes):
     (library,) = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
-    notifier = start_notifier(installation, mailboxes, LD_PRELOAD=library, FAKETIME="+3600", FAKETIME_DONT_FAKE_MONOTONIC="1")
+    # libfaketime subtracts the offset from the deadlines of monotonic timers, and the kernel rejects a negative deadline.
+    offset = min(3600, int(time.monotonic()))
+    notifier = start_notifier(installation, mailboxes, LD_PRELOAD=library, FAKETIME=f"+{offset}", FAKETIME_DONT_FAKE_MONOTONIC="1")
     schedule(shop, 10)
     book(shop, mailboxes, "ana", flight_id="F1")
     # A second mail within one second gets the next second's version, which a new process does not know.
