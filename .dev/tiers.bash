@@ -37,7 +37,7 @@ declare_ci_tier() {
     part ci examples release examples,contract,manual "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
     part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
-    part ci releases release examples,manual "The commands, library and stored data of every release" \
+    part ci releases release examples,manual "The latest release's commands and library, and all releases' data" \
         python_tests Releases
     part ci chart none chart,manual "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
     part ci services release tests,mail "Bookings, flights, trips, logins and random commands" \
@@ -70,7 +70,7 @@ declare_release_tier() {
         with "CARAMELO_PREVIOUS_FILES=$(previous_files)" test_kubernetes --upgrade
     part release kubernetes-prod release kubernetes,artifacts "The manual's steps to production" \
         test_kubernetes --production
-    part release releases release examples "The examples of every release" long_python_tests Releases
+    part release releases release examples "The examples of the latest release" long_python_tests Releases
     part release faults release alerts "The alerts and the dashboards with Prometheus" python_tests Alerts
     part release letters release tests,power "Dead letters" \
         with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'

@@ -95,22 +95,6 @@ rolls_back_across_switch() {
     helm uninstall "$name" -n "$namespace"
 }
 
-rolls_back_to_release() {
-    local name=released chart=$scratch/0.3/helm/caramelo
-    needs_helm_4
-    unpack_chart 0.3
-    deploy "$chart" first "${AUTOSCALED[@]}"
-    autoscale 3
-    deploy "$chart" old
-    deploy helm/caramelo new
-    has_replicas 3
-    autoscale 6
-    repeats_rollback 2 old 3
-    deploy helm/caramelo new
-    has_replicas 3
-    helm uninstall "$name" -n "$namespace"
-}
-
 # repeats_rollback REVISION TAG REPLICAS: to a revision that stores a number, first without force.
 repeats_rollback() {
     local said

@@ -5,12 +5,12 @@ from harness import ROOT, output_of
 from .pages import all_pages, links, problem
 
 INDEXES = [ROOT / "docs/README.md", ROOT / "docs/reference/messages.md"]
-# The messages, charts, settings files and AsyncAPI documents of earlier releases name these pages. Their alerts link to
+# The messages, chart, settings files and AsyncAPI documents of the latest release name these pages. Its alerts link to
 # the headings of helm/README.md, which the chart's checks cover.
 NAMED_BY_RELEASES = [
-    *(f"integrating/{name}" for name in "bookings checkout first-booking listening publishing shop trips".split()),
-    *(f"operating/{name}" for name in """chaos currency kubernetes lost-data monitoring move-servers production publishers
-        release-files rollback servers sizing""".split()),
+    *(f"integrating/{name}" for name in "checkout first-booking publishing trips".split()),
+    *(f"operating/{name}" for name in """broker-loss chaos currency kubernetes lost-data monitoring move-servers production
+        publishers rollback servers sizing""".split()),
     "reference/licences", "reference/settings",
 ]
 

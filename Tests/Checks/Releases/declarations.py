@@ -3,6 +3,7 @@
 A line is `TYPE | DECLARATION`. It leaves out what doesn't matter to a caller's source, or depends on the compiler's version.
 """
 
+import functools
 import json
 import pathlib
 import re
@@ -93,6 +94,7 @@ def spellings(symbol: dict[str, Any]) -> Iterator[str]:
     yield text
 
 
+@functools.cache
 def declarations_of(modules: pathlib.Path) -> list[str]:
     symbols, relationships = read_graphs(modules)
     ids = exposed(symbols)

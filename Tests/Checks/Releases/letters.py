@@ -33,6 +33,8 @@ def to_json(value: Any) -> Any:
         return {"$time": value.isoformat()}
     if isinstance(value, dict):
         return {name: to_json(field) for name, field in sorted(value.items()) if name not in OF_DELIVERY}
+    if isinstance(value, list):
+        return [to_json(element) for element in value]
     return value
 
 
@@ -46,7 +48,13 @@ def from_json(value: Any) -> Any:
             return datetime.datetime.fromisoformat(text)
         case dict():
             return {name: from_json(field) for name, field in value.items()}
+        case list():
+            return [from_json(element) for element in value]
     return value
+
+
+def message_to_json(properties: pika.BasicProperties, body: bytes) -> Any:
+    return to_json({"body": body, "properties": {name: value for name, value in vars(properties).items() if value}})
 
 
 def save_letters(installation: Installation, folder: Path) -> None:
@@ -68,7 +76,7 @@ def messages_in(queue: dict[str, Any], channel: Any) -> Iterator[Any]:
         assert body is not None, f"{queue['name']} delivers nothing"
         if body == b"the end":
             return
-        yield to_json({"body": body, "properties": {name: value for name, value in vars(properties).items() if value}})
+        yield message_to_json(properties, body)
 
 
 def load_letters(installation: Installation, folder: Path) -> None:

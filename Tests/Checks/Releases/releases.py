@@ -17,6 +17,8 @@ def lines_of(path: Path) -> list[str]:
 
 # Oldest first.
 VERSIONS = [line.split()[0] for line in lines_of(HERE / "releases.txt")]
+# The programs are compared only with this release. The data of every release must open.
+LATEST = VERSIONS[-1]
 
 
 def write_lines(path: Path, lines: Iterable[str]) -> None:

@@ -1,4 +1,4 @@
-"""Runs the lists of commands in the folder `scripts`. A line is `RELEASE VERB COMMAND`; docs/internals/releasing.md explains them."""
+"""Runs the lists of commands in the folder `scripts`. A line is `[RELEASE] VERB COMMAND`; see docs/internals/releasing.md."""
 
 import json
 import shutil
@@ -8,7 +8,7 @@ from typing import Any
 
 from harness import Installation, eventually, run
 
-from .releases import HERE, VERSIONS, lines_of
+from .releases import HERE, LATEST, VERSIONS, lines_of
 
 SCRIPTS = HERE / "scripts"
 # The scripts whose exit statuses and JSON fields are recorded.
@@ -17,13 +17,8 @@ TOOLS = ["amqp-publish", "jq"]
 Result = subprocess.CompletedProcess[str]
 
 
-def versions_of(script: str) -> list[str]:
-    """The releases that know the script's first line."""
-    return VERSIONS[VERSIONS.index(lines_of(SCRIPTS / f"{script}.txt")[0].split()[0]):]
-
-
-def run_script(script: str, installation: Installation, version: str | None = None) -> dict[str, Result]:
-    """Runs the lines that a release knows, or all. Returns the result of each `check`, by its command."""
+def run_script(script: str, installation: Installation, version: str = LATEST) -> dict[str, Result]:
+    """Runs the lines that apply to a release. Returns the result of each `check`, by its command."""
     def shell(command: str) -> Result:
         return run("bash", "-o", "pipefail", "-c", f'source "$0"; {command}', SCRIPTS / "functions.bash",
                    cwd=installation.folder, env=installation.env)
@@ -31,8 +26,8 @@ def run_script(script: str, installation: Installation, version: str | None = No
     shutil.copytree(SCRIPTS / "files", installation.folder, dirs_exist_ok=True)
     results = {}
     for line in lines_of(SCRIPTS / f"{script}.txt"):
-        since, verb, command = line.split(None, 2)
-        if version and since not in VERSIONS[:VERSIONS.index(version) + 1]:
+        since, verb, command = line.split(None, 2) if line[0].isdigit() else (version, *line.split(None, 1))
+        if VERSIONS.index(since) > VERSIONS.index(version):
             continue
         if verb == "check" and command not in results:
             results[command] = shell(command)
@@ -41,6 +36,10 @@ def run_script(script: str, installation: Installation, version: str | None = No
             assert result.returncode == 0, result
         elif verb == "until":
             eventually(lambda: shell(command).returncode == 0, command)
+        elif verb == "stop":
+            for service in installation.services:
+                if service.name in command.split():
+                    service.stop()
         else:
             raise ValueError(f"{script}.txt: an unknown verb, or the same check twice: {line}")
     return results

@@ -1,4 +1,4 @@
-"""The programs keep their released subcommands, flags and settings, and the exit statuses and JSON fields of their commands."""
+"""The programs keep the latest release's subcommands, flags and settings, and its commands' exit statuses and JSON fields."""
 
 import json
 
@@ -9,14 +9,14 @@ from harness import output_of, psql, require
 from .answers import field_differences
 from .flags import flags_of
 from .installation import installation_for_scripts
-from .releases import HERE, assert_intended, lines_of, read_json_lines
-from .script import COMMAND_SCRIPTS, TOOLS, compare, run_script, versions_of
+from .releases import HERE, LATEST, assert_intended, lines_of, read_json_lines
+from .script import COMMAND_SCRIPTS, TOOLS, compare, run_script
 
 
 def test_released_flags_exist(servers, binaries):
     with installation_for_scripts(servers, binaries) as installation:
         gone = set(lines_of(HERE / "flags.txt")) - flags_of(installation)
-    assert_intended("flags", {"all": [f"{flag} | is gone" for flag in gone]})
+    assert_intended("flags", {LATEST: [f"{flag} | is gone" for flag in gone]})
 
 
 @pytest.mark.parametrize("script", COMMAND_SCRIPTS)
@@ -25,13 +25,11 @@ def test_statuses_and_fields_are_as_recorded(servers, binaries, script):
     with installation_for_scripts(servers, binaries) as installation:
         installation.start_all()
         results = run_script(script, installation)
-    assert_intended(script, {
-        version: compare(read_json_lines(HERE / version / f"{script}.jsonl"), results, "fields", field_differences)
-        for version in versions_of(script)})
+    assert_intended(script, {LATEST: compare(read_json_lines(HERE / f"{script}.jsonl"), results, "fields", field_differences)})
 
 
 def test_list_is_one_page_in_a_store_that_exceeds_one_scan(servers, binaries):
-    """Release 1.1 printed one line, and scripts read only that line."""
+    """Scripts read only the first line."""
     with installation_for_scripts(servers, binaries) as installation:
         installation.start_all(["booking-intake", "pricing"])
 

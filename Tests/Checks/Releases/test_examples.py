@@ -1,4 +1,4 @@
-"""The example programs of each release work with today's services and library."""
+"""The example programs of the latest release work with today's services and library."""
 
 import pytest
 

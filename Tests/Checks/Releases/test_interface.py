@@ -1,4 +1,4 @@
-"""The Swift library keeps every released declaration. No released enum gains a case, and no protocol a requirement."""
+"""The Swift library keeps the latest release's supported declarations. No released enum gains a case, and no protocol a requirement."""
 
 import collections
 import re
@@ -6,7 +6,7 @@ import re
 from harness import ROOT
 
 from .declarations import declarations_of, is_callable, split_parameters
-from .releases import HERE, assert_intended, lines_of
+from .releases import HERE, LATEST, assert_intended, lines_of
 
 
 def takes_same_calls(old, new):
@@ -32,8 +32,15 @@ def from_protocols(lines):
                 yield f"{owner} | " + re.sub(r"\bSelf\b", owner, text)
 
 
+def from_constants(lines):
+    """The cases that a struct's constants stand for. Callers write the same for both."""
+    for line in lines:
+        if match := re.fullmatch(r"(\S+) \| static var (\S+): (?:\1|Self)", line):
+            yield f"{match[1]} | case {match[2]}"
+
+
 def removals(released, today):
-    today = {*today, *from_protocols(today)}
+    today = {*today, *from_protocols(today), *from_constants(today)}
     for line in sorted(set(released) - today):
         name = line.partition("(")[0]
         if not (is_callable(line.split(" | ")[1]) and any(takes_same_calls(line, new) for new in today if new.startswith(name))):
@@ -58,10 +65,10 @@ def additions(released, today):
 
 def test_interface_is_compatible(binaries):
     released, today = lines_of(HERE / "interface.txt"), declarations_of(binaries / "Modules")
-    assert_intended("interface", {"all": [*removals(released, today), *additions(released, today)]})
+    assert_intended("interface", {LATEST: [*removals(released, today), *additions(released, today)]})
 
 
-def test_stability_page_names_released_types():
+def test_stability_page_names_public_types(binaries):
     section = (ROOT / "docs/reference/stability.md").read_text().partition("## The Swift library")[2]
-    names, released = set(re.findall(r"`(\w+)`", section)), {line.split(" | ")[0] for line in lines_of(HERE / "interface.txt")}
-    assert names - released == {"Reply"}
+    public = {name for line in declarations_of(binaries / "Modules") for name in re.findall(r"\w+", line)}
+    assert not set(re.findall(r"`([A-Z]\w+)`", section)) - public

@@ -9,17 +9,15 @@ import re
 from Chart import history
 from harness import ROOT, SERVICES, output_of
 
-from .releases import VERSIONS, assert_intended
+from .releases import LATEST, assert_intended
 
 
 def test_settings_files_are_unchanged():
-    previous = VERSIONS[-1]
-    # Releases up to 1.0 keep the files in the first folder.
-    paths = history.paths(previous, "Services/Package/settings") + history.paths(previous, "Shared/Packaging/settings")
+    paths = history.paths(LATEST, "Shared/Packaging/settings")
     assert paths
     current = {file.name: file.read_text(encoding="utf-8") for file in (ROOT / "Shared/Packaging/settings").iterdir()}
-    changed = [path for path in paths if current[path.rpartition("/")[2]] != history.read(previous, path)]
-    assert_intended("package settings", {previous: [f"{path} | has changed" for path in changed]})
+    changed = [path for path in paths if current[path.rpartition("/")[2]] != history.read(LATEST, path)]
+    assert_intended("package settings", {LATEST: [f"{path} | has changed" for path in changed]})
 
 
 def test_samples_have_every_documented_setting(binaries):

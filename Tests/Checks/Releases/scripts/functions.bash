@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # What the lines of the scripts may call. `command bookings` is the program without this file's time limit.
 
+# shellcheck source=Tests/Checks/Releases/scripts/backlog.bash
+source "${BASH_SOURCE[0]%/*}/backlog.bash"
+
 # The programs' own limits would fail on a slow machine.
 bookings() { command bookings "$@" --timeout "$HANG"; }
 dead-letter() { command dead-letter "$@" --timeout "$HANG" --wait "$HANG"; }
@@ -20,6 +23,10 @@ book_flights() {
 schedule() {
     bookings flight schedule "$1" --json --destination Cali --departs 2099-01-01T10:00:00Z --seats "$2" "${@:3}"
 }
+
+# Like `schedule` and `book`, but to Leticia, so that Cali can be booked without a flight.
+flight() { schedule "$1" "$2" --destination Leticia "${@:3}"; }
+seat() { book "$1" --destination Leticia "${@:2}"; }
 
 # publish OPTION... < BODY: publishes anything as a booking request.
 publish() {
