@@ -14,11 +14,11 @@ struct BookingIntake: AsyncParsableCommand {
             more: [
                 "DATABASE_URL": "PostgreSQL connection URI (postgres://postgres@127.0.0.1:5432/bookings)",
                 "REPORT_TIME_ZONE": "the time zone of dates, and of places without their own zone (America/Bogota)",
-                "PUBLISH_BOOKING_CHANGED": "0 hides booking.changed from listeners, but still mails passengers (1)",
                 "SAMPLE_DESTINATIONS": "0 creates a new database without destinations; so does another CURRENCY (1)",
                 "LOYALTY_POINT_AMOUNT":
                     "the amount in minor units that earns a point (1000000 with COP, otherwise 100)",
-                "REQUIRE_FLIGHT": "1 rejects requests without a flight_id (0)",
+                "REQUIRE_FLIGHT":
+                    "1 requires a flight_id for all destinations, and 0 for none (required if the destination has flights)",
                 "HOLD_MAX_SECONDS": "the longest time for which seats can be held (1800)",
                 "HOLD_MAX_SEATS": "the most seats that one publisher can hold at a time (2000)",
                 "BROKER_FAILOVER_SECONDS":
@@ -35,12 +35,15 @@ struct BookingIntake: AsyncParsableCommand {
                 throw ConfigurationError("DATABASE_URL", problem)
             }
             let clock = try service.settings.localClock()
-            let publishesChanges = try service.settings.flag("PUBLISH_BOOKING_CHANGED", default: true)
+            guard try service.settings.flag("PUBLISH_BOOKING_CHANGED", default: true) else {
+                throw ConfigurationError(
+                    "PUBLISH_BOOKING_CHANGED", "listeners always receive booking.changed; remove this setting")
+            }
             let sale = try SaleSettings(service.settings)
             let database = Database(
                 url: url, files: service.settings.files, currency: sale.currency, logger: service.logger)
             let handlers = Handlers(
-                outbox: Outbox(database: database, publishesChanges: publishesChanges), sale: sale, clock: clock,
+                outbox: Outbox(database: database), sale: sale, clock: clock,
                 retrySchedule: service.retrySchedule,
                 failoverTime: try service.settings.brokerFailoverTime())
             if let plan = maintenance.plan(handlers) { return plan }
@@ -54,6 +57,7 @@ struct BookingIntake: AsyncParsableCommand {
                 prepare: {
                     if !service.isChild { try await admission.requireSharedDatabase() }
                     try await handlers.migrate()
+                    try await handlers.logins.reload()
                 },
                 probe: database.probe,
                 jobs: { broker in
@@ -72,7 +76,9 @@ extension SaleSettings {
         pointAmount = try settings.integer(
             "LOYALTY_POINT_AMOUNT", default: Loyalty.pointAmount(in: currency), in: 1...Contract.amounts.upperBound)
         hasSampleDestinations = try settings.flag("SAMPLE_DESTINATIONS", default: hasSampleDestinations)
-        requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: requiresFlight)
+        if !settings.text("REQUIRE_FLIGHT", default: "").isEmpty {
+            requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: false)
+        }
         maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)
         maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)
     }

@@ -17,7 +17,7 @@ struct Handlers: Sendable {
     /// The commands that pass through the inbox.
     private static let orderedCommands: [any OrderedCommand.Type] = [
         BookingCancelCommand.self, GroupCancelCommand.self, BookingChangeCommand.self, BookingCommentCommand.self,
-        TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
+        BookingResendCommand.self, TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
         DestinationSetCommand.self, FlightScheduleCommand.self, FlightCancelCommand.self, CustomerForgetCommand.self,
     ]
 
@@ -54,8 +54,9 @@ struct Handlers: Sendable {
             Handler(batches: \.queryFlights, FlightSearch(database: database, clock: clock).handle),
             Search(database: database).handler, TripQueries(database: database).handler,
             HistoryQueries(database: database).handler,
+            Handler(batches: \.mailReported, MailReportRows(database: database).store),
         ]
-        handlers += Holds(database: database, settings: sale).handlers + Mails(database: database).handlers
+        handlers += Holds(database: database, settings: sale).handlers
         handlers += FlightQueries(database: database).handlers + CustomerQueries(database: database).handlers
         handlers += DestinationQueries(database: database, clock: clock).handlers
         handlers += CommentQueries(database: database, clock: clock).handlers
@@ -66,7 +67,7 @@ struct Handlers: Sendable {
         let handlers = all
         let prices = Prices(outbox: outbox, settings: sale, counters: counters)
         let others = [
-            QueueName.records, QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists, QueueName.mails,
+            QueueName.records, QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists,
             QueueName.refusedEvents, QueueName.holds,
         ]
         return [
@@ -80,6 +81,7 @@ struct Handlers: Sendable {
             // The batch size is 1, so that a slow search delays no other reply. Fair queuing needs a larger prefetch.
             Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
             Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
+            Subscription(QueueName.mails, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }
             + others.map { Subscription($0, handlers: handlers, logins: logins) }
     }

@@ -39,7 +39,7 @@ extension Handlers {
             BackgroundJob("refused events", every: .seconds(1)) {
                 try await RefusedEvents(database: database).runOnce(broker.offer)
             },
-            BackgroundJob("logins", every: .seconds(5), startsAtOnce: true, work: logins.reload),
+            BackgroundJob("logins", every: .seconds(5), work: logins.reload),
             BackgroundJob("checkpoints", every: checkpoints.interval / 2, startsAtOnce: true) {
                 try await checkpoints.runOnce(broker)
             },

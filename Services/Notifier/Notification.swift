@@ -80,7 +80,7 @@ extension Notification {
             if requested.departsAt != outcome.departsAt { notification.before.departsAt = requested.departsAt }
         }
         if outcome.status == .confirmed, let held = outcome.heldDepartsAt { notification.before.departsAt = held }
-        if outcome.refusal == .priceChanged { notification.skipReason = "the shop reports a changed price" }
+        if outcome.reason == .priceChanged { notification.skipReason = "the shop reports a changed price" }
         return notification
     }
 
@@ -123,7 +123,7 @@ extension Notification {
             self = .welcome(try CustomerRegistered(bodyOf: delivery))
         case RoutingKey.bookingChanged:
             let change = try JSON.decode(BookingChanged.self, from: delivery.body, limit: TripMail.maxBodySize)
-            guard change.reason.rawValue == change.rawReason else { throw Self.unknown(reason: change.rawReason) }
+            guard BookingChanged.Reason.known.contains(change.reason) else { throw Self.unknown(change.reason) }
             self = .change(change)
         case RoutingKey.mailRequested: self = .resent(try JSON.decode(MailRequest.self, from: delivery.body))
         case FollowUp.routingKey:
@@ -139,14 +139,14 @@ extension Notification {
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {
             throw Unreadable(.unexpectedFields, "an id is empty or too long, or a number is out of range")
         }
-        if booking.reason == nil, booking.refusal == nil, !booking.isReplaced, let reason = booking.rawReason {
-            throw Self.unknown(reason: reason)
+        if let reason = booking.reason, !booking.isReplaced, !BookingOutcome.Reason.rejections.contains(reason) {
+            throw Self.unknown(reason)
         }
     }
 
     /// The error for a reason that a later release has introduced. A mail would have to guess its meaning.
-    private static func unknown(reason: String) -> Unreadable {
-        Unreadable(.unexpectedFields, "reason: there is no mail text for '\(reason.prefix(64))'")
+    private static func unknown(_ reason: some Keyword) -> Unreadable {
+        Unreadable(.unexpectedFields, "reason: there is no mail text for '\(reason.rawValue.prefix(64))'")
     }
 }
 
@@ -173,7 +173,7 @@ extension Notification {
             metadata["reason"] = "\(reason.rawValue)"
         } else {
             metadata["status"] = "\(booking.status.rawValue)"
-            metadata["reason"] = "\(booking.rawReason ?? "-")"
+            metadata["reason"] = "\(booking.reason ?? "-")"
         }
         return metadata
     }

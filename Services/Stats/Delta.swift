@@ -83,9 +83,10 @@ struct Delta: Sendable {
             (outcome.totalPrice ?? 0) % SettledChunk.divisor, Int(settledAt.milliseconds) % SettledChunk.divisor,
             Int(outcome.occurredAt.milliseconds) % SettledChunk.divisor,
         ]
-        if outcome.status == .rejected {
-            let refusal = outcome.rawReason.flatMap(SaleRefusal.init)
-            reason = outcome.reason?.rawValue ?? refusal?.rawValue ?? ""
+        if outcome.status == .rejected, let known = outcome.reason, BookingOutcome.Reason.rejections.contains(known) {
+            reason = known.rawValue
+        } else if outcome.status == .rejected {
+            reason = ""
         }
     }
 

@@ -57,7 +57,7 @@ extension Answer {
     }
 
     /// Returns the value of a successful reply.
-    /// - Throws: the refusal. Compare its `rawCode` with the constants of `RawCode`.
+    /// - Throws: the refusal.
     public func get() throws(CommandReply) -> Value {
         switch self {
         case .answered(let value): return value

@@ -51,7 +51,7 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
 
 extension ClientError {
     /// Converts a driver error. An error that the broker has sent becomes `refused`, and any other error `unreachable`.
-    public init(_ error: AMQPError) {
+    package init(_ error: AMQPError) {
         switch error.code {
         case .server: self = .refused(error.description)
         case .connectionLost, .timedOut: self = .unreachable(error.description)

@@ -13,7 +13,6 @@ package enum MetricDescriptions {
         "caramelo.warning": "Whether the replica has a warning about this part.",
         "caramelo.dead_lettered.messages": "Messages that this service dead-lettered.",
         "caramelo.dropped.replies": "Replies that could not be sent.",
-        "caramelo.ignored.fields": "Unknown fields in commands and queries, which were ignored.",
         "caramelo.in_flight": "Messages being processed.",
         "caramelo.oldest_message_age_seconds":
             "Age of the oldest message that is waiting or being processed, by its publisher's clock if possible; 0 if there is "

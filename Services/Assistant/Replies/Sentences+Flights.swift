@@ -89,7 +89,7 @@ extension Sentences {
             return localized(
                 "\(name) departed \(when), with \(taken) of its \(seats) seats taken.",
                 "\(name) ya salió \(when), con \(taken) de sus \(seats) asientos ocupados.")
-        case .scheduled, nil:
+        default:
             let room = availability(departure) + ownPrice(of: flight)
             return localized(
                 "\(name) leaves \(when); \(taken) of its \(seats) seats are taken\(room)",

@@ -101,7 +101,7 @@ struct Sentences {
                     "Booking \(id) was exchanged for a new booking.",
                     "La reserva \(id) se cambió por una reserva nueva.")
             case .rejected:
-                let reason = outcome.rawReason.map { LocalizedText(reason: $0)(in: words.language) } ?? ""
+                let reason = outcome.reason?.phrase(in: words.language) ?? ""
                 return localized("Booking \(id) was rejected: \(reason).", "La reserva \(id) fue rechazada: \(reason).")
             }
         }

@@ -9,7 +9,7 @@ struct BookingCancelCommand: BookingCommand {
     var accessSet: AccessSet { AccessSet(writes: [.booking(message.requestID)], seats: .freed) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
-        try work.state.cancel(bookings, by: received.publisher)
-        return CommandDecision(reply: done, cancellations: bookings)
+        try work.state.cancel(bookings, force: message.force == true, by: received.publisher)
+        return CommandDecision(reply: .done, cancellations: bookings)
     }
 }

@@ -9,7 +9,7 @@ struct GroupCancelCommand: BookingCommand {
     var accessSet: AccessSet { AccessSet(writes: [.group(message.groupID)], seats: .freed) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
-        try work.state.cancel(group: bookings, by: received.publisher)
-        return CommandDecision(reply: done, cancellations: bookings)
+        try work.state.cancel(group: bookings, force: message.force == true, by: received.publisher)
+        return CommandDecision(reply: .done, cancellations: bookings)
     }
 }

@@ -9,11 +9,11 @@ struct BookingCommentCommand: OrderedCommand {
 
     var accessSet: AccessSet { AccessSet(writes: [.booking(message.requestID)], seats: .untouched) }
 
-    var edits: [BookingEdit] {
+    var edits: [Edit] {
         let identity = delivery.identity(with: JSON.encode(message))
         return [
-            BookingEdit(
-                delivery: delivery, requestID: message.requestID, fields: [BookingEdit.comment], identity: identity)
+            Edit(
+                delivery: delivery, subject: message.requestID, fields: [Edit.comment], identity: identity)
         ]
     }
 
@@ -21,9 +21,9 @@ struct BookingCommentCommand: OrderedCommand {
         do throws(DecisionError) {
             let booking = try work.state.find(accessSet.writes, for: publisher)[0]
             try work.state.requireAllowed([.comment], on: booking, by: publisher)
-            guard work.editLog[booking].superseded.isEmpty else { return superseded(isConflict: false) }
+            guard work.editLog[booking.requestID].superseded.isEmpty else { return .reply(.superseded) }
             store(about: booking, on: connection)
-            return .reply(done)
+            return .reply(.done)
         } catch {
             return Execution(error)
         }

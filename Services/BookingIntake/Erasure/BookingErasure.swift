@@ -37,7 +37,7 @@ enum BookingErasure {
         try connection.run(
             """
             DELETE FROM repeatable_commands WHERE command = ANY(ARRAY(SELECT command FROM repeatable_commands
-                WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field = ANY(\(BookingEdit.personalFields)::text[])))
+                WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field = ANY(\(Edit.personalFields)::text[])))
             """)
         try eraseHashes(of: bookings, on: connection)
     }

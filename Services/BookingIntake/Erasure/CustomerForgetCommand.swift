@@ -39,7 +39,7 @@ struct CustomerForgetCommand: OrderedCommand {
         }
         try ErasureProgress.store(progress, of: received, on: connection)
         guard progress.isFinished == true else { return .continues }
-        var erasure = CustomerForgotten(email: message.email, bookings: progress.bookings, ignored: received.ignored)
+        var erasure = CustomerForgotten(email: message.email, bookings: progress.bookings)
         erasure.upcoming = progress.upcoming.ids
         erasure.pending = progress.pending.ids
         erasure.emptied = progress.emptied
@@ -66,7 +66,7 @@ struct CustomerForgetCommand: OrderedCommand {
         let address = address
         for entry in entries.reversed() {
             let edits = parser.parse(entry.delivery.withoutReply).valid?.edits ?? []
-            let ids = edits.filter { address.matches($0.email) }.map(\.requestID)
+            let ids = edits.filter { address.matches($0.email) }.map(\.subject)
             if ids.isEmpty { continue }
             let decided = try BookingRows.select(
                 where: "request_id = ANY(\(ids)::text[]) AND status <> 'pending'", on: connection)

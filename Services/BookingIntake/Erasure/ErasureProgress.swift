@@ -38,7 +38,7 @@ struct ErasureProgress: Codable {
     private(set) var emptied: [String]?
     var isFinished: Bool?
 
-    /// The space that remains for ``emptied`` in a message with both other lists and the ignored fields.
+    /// The space that remains for ``emptied`` in a message with both other lists.
     private static let maxEmptiedBytes = 21_000
 
     /// Counts erased bookings. Only the most recent ids are kept, because these bookings are the most likely to have
@@ -96,9 +96,10 @@ extension ErasureProgress {
         return !copies.isEmpty
     }
 
-    /// Deletes the progress of erasures an hour after their last step.
+    /// Deletes the progress of erasures after 30 days, for which all commands are deduplicated. Until then, a copy of
+    /// the command cannot erase the bookings that the person has made since.
     static func deleteExpired(in database: Database) async throws {
-        try await database.run("DELETE FROM erasures WHERE at < now() - interval '1 hour'")
+        try await database.run("DELETE FROM erasures WHERE at < now() - interval '30 days'")
     }
 }
 

@@ -3,51 +3,75 @@ import CarameloPostgres
 import CarameloRuntime
 import CarameloTime
 
-/// `destination.set`: registers or changes a destination, unless the stored revision is equal or higher.
+/// `destination.set`: registers a destination, or changes the values that the command contains.
 struct DestinationSetCommand: OrderedCommand {
     static let route = RouteTable.routes.destinationSet
     let received: Received<DestinationSet>
 
-    var accessSet: AccessSet { AccessSet(writes: [.destination(message.destination)], seats: .untouched) }
+    private var subject: Subject { .destination(message.destination) }
+
+    var accessSet: AccessSet { AccessSet(writes: [subject], seats: .untouched) }
+
+    var edits: [Edit] {
+        [wholeEdit(of: subject.key, fields: message.givenFields.filter { $0 != "destination" && $0 != "revision" })]
+    }
 
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
+        if let reply = work.editLog[subject.key].replyToCopy { return .reply(reply) }
         let name = message.destination
         let stored = try connection.run(
             "SELECT base_fare, tax, pet_tax, time_zone, revision FROM destinations WHERE destination = \(name) FOR UPDATE"
-        )
-        let before = try stored.first.map { row throws(PostgresError) in
-            SaleTerms(try FareAmounts(row), timeZone: try row.optionalString("time_zone"))
+        ).first
+        let before = try stored.map(SaleTerms.init(destination:))
+        let after: SaleTerms
+        do { after = try message.terms(after: before) } catch { return .reply(error) }
+        let revision = try stored?.optionalInt("revision")
+        if let reply = CommandReply(revision: message.revision, stored: revision, changesValues: after != before) {
+            return .reply(reply)
         }
-        let zone = message.timeZone.flatMap(LocalClock.named)?.name
-        let after = SaleTerms(
-            FareAmounts(baseFare: message.baseFare, tax: message.tax, petTax: message.petTax),
-            timeZone: zone ?? before?.timeZone)
-        let written = try connection.run(
+        try connection.run(
             """
             INSERT INTO destinations AS d (destination, base_fare, tax, pet_tax, time_zone, revision)
-            VALUES (\(name), \(message.baseFare), \(message.tax), \(message.petTax), \(zone), \(message.revision))
+            VALUES (\(name), \(after.baseFare), \(after.tax), \(after.petTax), \(after.timeZone), \(message.revision))
             ON CONFLICT (destination) DO UPDATE SET
                 base_fare = excluded.base_fare, tax = excluded.tax, pet_tax = excluded.pet_tax,
-                time_zone = coalesce(excluded.time_zone, d.time_zone), revision = coalesce(excluded.revision, d.revision)
-            WHERE excluded.revision IS NULL OR d.revision IS NULL OR excluded.revision > d.revision
+                time_zone = excluded.time_zone, revision = coalesce(excluded.revision, d.revision)
             """)
-        guard written.affected > 0 else {
-            let revision = try stored.first?.optionalInt("revision")
-            return superseded(isConflict: message.revision == revision && after != before)
-        }
         try AuditLog.add(.destination(name), from: before, to: after, by: received.author, on: connection)
-        return .reply(done.ignoring(zone == message.timeZone ? [] : ["time_zone"]))
+        return .reply(.done)
+    }
+}
+
+extension DestinationSet {
+    /// Returns the values that the destination has after this command.
+    /// - Parameter stored: nil for a new destination.
+    fileprivate func terms(after stored: SaleTerms?) throws(CommandReply) -> SaleTerms {
+        var terms = SaleTerms()
+        terms.baseFare = baseFare ?? stored?.baseFare
+        terms.tax = tax ?? stored?.tax
+        terms.petTax = petTax ?? stored?.petTax
+        let zone = timeZone.flatMap(LocalClock.named)?.name
+        terms.timeZone = zone ?? stored?.timeZone
+        let amounts: KeyValuePairs = ["base_fare": terms.baseFare, "tax": terms.tax, "pet_tax": terms.petTax]
+        var problems = amounts.filter { $0.value == nil }.map {
+            Problem(field: $0.key, problem: "is missing, and the destination is not registered yet", code: .missing)
+        }
+        if timeZone != nil, zone == nil {
+            let problem = "must be an IANA time zone such as America/Bogota"
+            problems.append(Problem(field: "time_zone", problem: problem, code: .notAllowed))
+        }
+        guard problems.isEmpty else { throw .invalid(problems) }
+        return terms
     }
 }
 
 extension SaleTerms {
-    fileprivate init(_ fare: FareAmounts, timeZone: String?) {
+    fileprivate init(destination row: PostgresRow) throws(PostgresError) {
         self.init()
-        baseFare = fare.baseFare
-        tax = fare.tax
-        petTax = fare.petTax
-        self.timeZone = timeZone
+        let fare = try FareAmounts(row)
+        (baseFare, tax, petTax) = (fare.baseFare, fare.tax, fare.petTax)
+        timeZone = try row.optionalString("time_zone")
     }
 }

@@ -22,7 +22,7 @@ struct FlightCancelCommand: OrderedCommand {
             return .reply(.failed(.unknownFlight, "there is no flight \(id)"))
         }
         if flight.isCancelled {
-            var result = CommandResult(.cancelled(moved: 0, cancelled: 0).ignoring(received.ignored))
+            var result = CommandResult(.cancelled(moved: 0, cancelled: 0))
             // Release 0.3 may have executed this message without publishing its events, so they are published again.
             if delivery.isRepeat, message.preview != true {
                 result.outcomesToPublish = try BookingRows.select(
@@ -37,7 +37,7 @@ struct FlightCancelCommand: OrderedCommand {
         } catch {
             return .reply(error)
         }
-        var result = CommandResult(rebooking.reply.ignoring(received.ignored))
+        var result = CommandResult(rebooking.reply)
         let moves = rebooking.moves.map { (leg: TripLeg?(TripLeg($0.target.stored)), bookings: $0.bookings) }
         result.reply?.list(
             try FlightChanges.brokenTrips(of: flight.stored, after: moves + [(nil, rebooking.stranded)], on: connection)
@@ -58,7 +58,8 @@ struct FlightCancelCommand: OrderedCommand {
         }
         let pending = rebooking.stranded.filter { $0.status == .pending }
         let rejected = try BookingRows.reject(
-            Dictionary(uniqueKeysWithValues: pending.map { ($0.number, Rejection(.flightCancelled)) }), on: connection)
+            Dictionary(uniqueKeysWithValues: pending.map { ($0.number, Rejection(reason: .flightCancelled)) }),
+            on: connection)
         let addresses = try ReplyAddressRows.select(of: rejected, on: connection)
         result.replies = rejected.flatMap { $0.replies(to: addresses[$0.number], causedBy: delivery) }
         let confirmed = work.rows(of: rebooking.stranded.filter { $0.status == .confirmed })

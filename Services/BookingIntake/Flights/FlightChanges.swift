@@ -11,7 +11,7 @@ enum FlightChanges {
             """
             INSERT INTO flights AS f (
                 flight_id, destination, departs_at, seats, revision, origin, arrives_at, base_fare, tax, sale_ends_at)
-            VALUES (\(command.flightID), \(command.destination), \(time: command.departsAt), \(command.seats),
+            VALUES (\(command.flightID), \(terms.destination), \(time: terms.departsAt), \(terms.seats),
                 \(command.revision), \(terms.origin), \(time: terms.arrivesAt), \(terms.baseFare), \(terms.tax),
                 \(time: terms.saleEndsAt))
             ON CONFLICT (flight_id) DO UPDATE SET

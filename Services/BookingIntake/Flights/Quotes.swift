@@ -13,9 +13,7 @@ struct Quotes: Sendable {
 
     /// Forwards a quote request to pricing, together with the current fare and taxes.
     ///
-    /// Two kinds of request are answered here instead. For a request with a flight, earlier versions of pricing would
-    /// not report whether the flight can be booked. For a request with unknown fields, pricing would not receive the
-    /// names of those fields.
+    /// A request with a flight is answered here instead, because pricing cannot tell whether the flight can be booked.
     private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?)
         -> Disposition
     {
@@ -24,18 +22,19 @@ struct Quotes: Sendable {
             return query.reply(CommandReply.failed(.unknownDestination, "'\(request.destination)' is not registered"))
         }
         let fared = QuoteFared(request, destination)
-        if request.flightID == nil, query.ignored.isEmpty {
+        if request.flightID == nil {
             let delivery = query.delivery
             return .done([
                 .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: ReplyAddress(delivery))
             ])
         }
-        let refusal = request.flightID == nil ? nil : SeatDemand(destination: request.destination).refusal(by: flight)
+        let refusal = SeatDemand(destination: request.destination).refusal(by: flight)
         let fare = refusal == .wrongDestination ? nil : flight?.fare
         let price = fare?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) ?? fared.price
-        var quote = Quote(destination: fared.destination, price: price, flightID: request.flightID)
+        var quote = Quote(
+            destination: fared.destination, price: price, flightID: request.flightID,
+            reason: refusal.map(BookingOutcome.Reason.init))
         quote.currency = destination.currency
-        quote.rawReason = refusal?.rawValue
         return query.reply(quote)
     }
 }

@@ -16,7 +16,7 @@ extension HistoryStep {
 
     /// The step with its time raised to `time`, if it is earlier.
     func notBefore(_ time: Timestamp) -> HistoryStep {
-        guard at < time, let step else { return self }
+        guard at < time else { return self }
         var later = HistoryStep(step, at: time, by: by, reason: reason)
         later.before = before
         later.after = after

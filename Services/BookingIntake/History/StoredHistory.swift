@@ -38,7 +38,7 @@ struct StoredHistory: Sendable {
         if let decisionStep { steps.append(decisionStep) }
         steps += changes.dropFirst(whilePending).map(\.step)
         if let time = booking.cancellation?.at {
-            steps.append(HistoryStep(.cancelled, at: time, by: cancelledBy, reason: booking.reason))
+            steps.append(HistoryStep(.cancelled, at: time, by: cancelledBy, reason: booking.reason?.rawValue))
         }
         return steps
     }
@@ -53,7 +53,7 @@ struct StoredHistory: Sendable {
 
     private var decisionStep: HistoryStep? {
         guard let time = booking.decision?.at else { return nil }
-        if booking.status == .rejected { return HistoryStep(.rejected, at: time, reason: booking.reason) }
+        if booking.status == .rejected { return HistoryStep(.rejected, at: time, reason: booking.reason?.rawValue) }
         if booking.isRecord { return HistoryStep(.confirmed, at: time, by: booking.publisher, reason: "recorded") }
         var step = HistoryStep(.confirmed, at: time)
         var details = HistoryStep.Details()

@@ -33,20 +33,22 @@ enum HeldSeatRows {
         }
     }
 
-    /// Finds, counts and logs the holds that their publisher has never had for the request's flight. The usual cause is
-    /// a request without the publisher's name.
-    static func unknown(among invalid: [HeldSeats.Key], logger: Logger, on connection: isolated PostgresConnection)
-        throws(PostgresError) -> Set<HeldSeats.Key>
+    /// Returns the amounts of named holds that are no longer valid. Counts and logs the holds that their publisher does
+    /// not have for the request's flight; the usual cause is a request without the publisher's name.
+    static func ended(among invalid: [HeldSeats.Key], logger: Logger, on connection: isolated PostgresConnection)
+        throws(PostgresError) -> [HeldSeats.Key: FareAmounts]
     {
-        if invalid.isEmpty { return [] }
+        if invalid.isEmpty { return [:] }
         let known = try HoldRows.find(invalid.map(\.hold), on: connection)()
-        let unknown = invalid.filter { known[$0.hold]?.mayInclude($0.flight) != true }
-        guard let first = unknown.first?.hold else { return [] }
+        var fares: [HeldSeats.Key: FareAmounts] = [:]
+        for key in invalid { fares[key] = known[key.hold]?.fare(on: key.flight) }
+        let unknown = invalid.filter { fares[$0] == nil }
+        guard let first = unknown.first?.hold else { return fares }
         Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
         logger.warning(
             "requests name an unknown hold; check that their flight and their routing key match the hold",
             metadata: ["count": "\(unknown.count)", "publisher": "\(first.publisher)", "hold_id": "\(first.id)"])
-        return Set(unknown)
+        return fares
     }
 
     /// Stores the remaining seats, and deletes the rows that have none.
@@ -66,9 +68,9 @@ enum HeldSeatRows {
             """)
     }
 
-    private static let isNamed: PostgresStatement = "\(HoldKey.isNamed) AND h.flight_id = r.flight_id"
+    static let isNamed: PostgresStatement = "\(HoldKey.isNamed) AND h.flight_id = r.flight_id"
 
-    private static func input(_ keys: [HeldSeats.Key]) -> [InputColumn] {
+    static func input(_ keys: [HeldSeats.Key]) -> [InputColumn] {
         HoldKey.input(keys.map(\.hold)) + [InputColumn("flight_id", "text", .texts(keys.map(\.flight.text)))]
     }
 }

@@ -9,7 +9,7 @@ import CarameloRuntime
 /// 2. The ``InboxExecutor`` of every replica claims commands, and executes those whose predecessors are done.
 /// 3. ``InboxMonitor`` wakes the commands whose wait is over, and finds commands that other replicas have appended.
 ///
-/// A cancellation without a publisher's name arrives in the same queue as booking requests, and is appended from there.
+/// A command that is still in its route's former queue is appended from there.
 final class CommandInbox: MessageStore {
     /// The queues that are consumed in order.
     static let queues = [QueueName.changes, QueueName.aftersales]

@@ -62,6 +62,12 @@ struct ClaimedCommand: Sendable {
         accessSet = command.accessSet
     }
 
+    /// The message with its checked `reply_to`.
+    func checkedDelivery(_ parser: CommandParser) -> Delivery {
+        let publisher = RouteTable.find(entry.delivery.routingKey)?.publisher
+        return command.delivery ?? entry.delivery.checkingReplyAddress(publisher: publisher, logins: parser.logins)
+    }
+
     var awaitsSchedules: Bool { accessSet.followsSchedules && !entry.hasWaited }
 
     /// Whether a command for several bookings names another publisher's booking. Such a command is refused without

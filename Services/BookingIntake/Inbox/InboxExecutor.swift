@@ -98,8 +98,11 @@ struct InboxExecutor: Sendable {
             case nil: break
             }
             guard let result else { continue }
-            var disposition = result.disposition(on: command.delivery ?? entry.delivery, outbox: inbox.outbox)
-            if case .refused(let refusal) = command { disposition = refusal }
+            var disposition = try await result.disposition(
+                on: claimed.checkedDelivery(inbox.parser), outbox: inbox.outbox)
+            // A stored result takes precedence, because the previous release may have executed a command that this
+            // release refuses.
+            if case .refused(let refusal) = command, result.isEmpty { disposition = refusal }
             done.append((entry.delivery, disposition))
             changes += result.changes.map(ChangeID.init)
         }
@@ -174,8 +177,6 @@ struct InboxExecutor: Sendable {
             counters.stored(booking, by: delivery)
             database.highWaterMark.record(booking: booking.number)
         }
-        guard let ignored = result.reply?.ignored ?? result.erasure?.ignored ?? result.exchange?.ignored else { return }
-        if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
     }
 
     private func report(_ wait: WaitReason, of entry: InboxEntry, _ broker: any StoreBroker) {

@@ -28,7 +28,7 @@ struct InboxReturn: Sendable {
             for entry in entries {
                 let command = inbox.parser.parse(entry.delivery)
                 if let result = try await entry.result?.load(from: inbox.outbox), let delivery = command.delivery {
-                    dispositions.append((delivery, result.disposition(on: delivery, outbox: inbox.outbox)))
+                    dispositions.append((delivery, try await result.disposition(on: delivery, outbox: inbox.outbox)))
                 } else {
                     dispositions.append((entry.delivery, .requeue))
                 }

@@ -161,7 +161,7 @@ extension LedgerEntry {
             replaces = try row.optionalString("replaces")
             recorded = try row.bool("is_record") ? true : nil
         case .refund:
-            reason = try row.optionalString("reason")
+            reason = try row.optionalString("reason").map(BookingOutcome.Reason.init(rawValue:))
             replacedBy = try row.optionalString("replaced_by")
         }
     }

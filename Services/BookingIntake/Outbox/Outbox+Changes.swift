@@ -42,7 +42,6 @@ extension Outbox {
             let message = OutgoingMessage.event(
                 event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: isBundled)
             let urgent = isUrgent ? [message.copy(toQueue: QueueName.urgentMails)] : []
-            guard publishesChanges else { return isBundled ? [message.internalOnly] : urgent }
             return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")] + urgent
         }
     }

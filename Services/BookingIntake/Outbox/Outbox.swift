@@ -8,8 +8,6 @@ import Logging
 /// events await a publisher confirm. The events are not stored, because they can be reproduced from the bookings.
 struct Outbox: Sendable {
     let database: Database
-    /// Whether listeners receive `booking.changed`. Caramelo's own services always receive it.
-    let publishesChanges: Bool
 
     /// Deletes the batches whose events have all been confirmed. The commit is asynchronous: after a crash some
     /// outcomes are published again, which is harmless.

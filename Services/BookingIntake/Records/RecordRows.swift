@@ -57,6 +57,8 @@ struct RecordRows: Sendable {
             InputColumn("tax", "bigint", .ints(records.map(\.price.tax))),
             InputColumn("pet_tax", "bigint", .ints(records.map(\.price.petTax))),
             InputColumn("total_price", "bigint", .ints(records.map(\.price.total))),
+            InputColumn("phone", "text", .texts(requests.map(\.phone))),
+            InputColumn("language", "text", .texts(requests.map { $0.language.flatMap(PassengerLanguage.code) })),
             InputColumn("publisher", "text", .texts(publishers)),
         ]
         let converted = [

@@ -12,14 +12,7 @@ struct Party: Sendable {
     /// For an exchange whose reply is due, the trip that its bookings have joined.
     var trip: Trip?
     /// The senders that wait for the reply.
-    var replyAddresses: [GroupReplyAddress] = []
+    var replyAddresses: [ReplyAddress] = []
 
     var requested: [StoredBooking] { members.filter { $0.partyID == id } }
-}
-
-/// A row of the table `group_askers`.
-struct GroupReplyAddress: Sendable {
-    let address: ReplyAddress
-    /// The ignored fields of the sender's command.
-    let ignored: [String]
 }

@@ -69,11 +69,14 @@ extension ReceivedRequest: BookingSource {
     /// the hash, or the hash includes a deadline that is not stored: an invalid deadline, or any deadline that a
     /// release up to 0.4 received.
     private func matchesColumns(of booking: StoredBooking) -> Bool {
-        let invalidFields = Set((booking.request.problems.flatMap(StoredProblems.read) ?? []).map(\.field))
+        let storedProblems = booking.request.problems.flatMap(StoredProblems.read) ?? []
+        let invalidFields = Self.hashedFields(in: storedProblems)
         if !booking.hasErasedHash {
             // Invalid values are hashed, but not stored in the columns. For an invalid request the hash is therefore
             // authoritative, unless the deadline is among the invalid values.
-            guard invalidFields.isEmpty || invalidFields.contains("expires_at") else { return false }
+            guard invalidFields.isEmpty || storedProblems.contains(where: { $0.field == "expires_at" }) else {
+                return false
+            }
             let email = booking.originalDetails.email
             guard haveSameBytes(email?.lowercased(), contents.email?.lowercased()) else { return false }
         }
@@ -81,9 +84,13 @@ extension ReceivedRequest: BookingSource {
             booking.hasPet == contents.hasPet, booking.hasPromotion == contents.hasPromotion,
             haveSameBytes(booking.originalDetails.flightID, contents.flightID)
         else { return false }
-        // The same fields must be invalid in both requests, except for the fields in which a duplicate may differ.
-        let invalidInOnlyOne = invalidFields.symmetricDifference(problems.map(\.field))
-        return invalidInOnlyOne.isSubset(of: BookingRequest.uncomparedNames)
+        return invalidFields == Self.hashedFields(in: problems)
+    }
+
+    /// The invalid fields in which a duplicate must equal the original. Whether a missing flight is a problem depends
+    /// on the time of the request.
+    private static func hashedFields(in problems: [Problem]) -> Set<String> {
+        BookingRequest.comparedNames.intersection(problems.filter { $0 != SaleSettings.missingFlight }.map(\.field))
     }
 }
 
@@ -98,8 +105,10 @@ extension BookingRecord: BookingSource {
         let hashWithStoredDeadline = BookingRecord(request: original, confirmedAt: confirmedAt, price: price)
             .contentHash
         let matchesHash = storedHash == contentHash || storedHash == hashWithStoredDeadline
-        // Releases since 0.4 store only valid records, so an invalid record cannot be a duplicate.
-        if booking.request.hashIncludesFieldAliases { return problems.isEmpty && matchesHash }
+        // Releases since 0.4 store only records whose hashed fields are valid.
+        if booking.request.hashIncludesFieldAliases {
+            return matchesHash && BookingRequest.comparedNames.isDisjoint(with: problems.map(\.field))
+        }
         // Releases up to 0.3 did not read fields under other spellings. Such fields may be invalid, and are missing
         // from the stored hash.
         return matchesHash || storedHash == literalHash

@@ -25,10 +25,10 @@ struct RequestBatch: Sendable {
         let distinct = entries.filter { seen.insert($0.message.requestID).inserted }
         let requests = distinct.map {
             NewBooking(
-                request: settings.validated($0.message), publisher: $0.sender,
+                request: $0.message, publisher: $0.sender,
                 hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
-        bookings = try Insertion.insert(requests, on: connection)
+        bookings = try Insertion.insert(requests, settings, on: connection)
         for entry in distinct where bookings[entry.message.requestID] != nil { kinds[entry.delivery.id] = .new }
     }
 
@@ -60,7 +60,7 @@ struct RequestBatch: Sendable {
     mutating func sellSeats(logger: Logger, on connection: isolated PostgresConnection) throws(PostgresError) {
         let arrivals = entries.filter { kind(of: $0) == .new }.compactMap { bookings[$0.message.requestID] }
         let parties = arrivals.filter { $0.flightID != nil || $0.promisedTotal != nil }.map { [$0] }
-        for booking in try SeatSale.sell(parties, logger: logger, on: connection).changed {
+        for booking in try SeatSale.sell(parties, logger: logger, on: connection) {
             bookings[booking.requestID] = booking
         }
     }

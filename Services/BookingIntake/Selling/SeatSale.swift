@@ -7,9 +7,9 @@ enum SeatSale {
     /// Assigns seats and fares to new bookings in the given order, and rejects the bookings that cannot be sold.
     /// - Parameter parties: each party is the members of a group, or a single booking, and is booked completely or not
     ///   at all.
-    /// - Returns: the current state of the bookings that were rejected or repriced, and each party's ignored fields.
+    /// - Returns: the current state of the bookings that were rejected or repriced.
     static func sell(_ parties: [[StoredBooking]], logger: Logger, on connection: isolated PostgresConnection)
-        throws(PostgresError) -> (changed: [StoredBooking], ignored: [[String]])
+        throws(PostgresError) -> [StoredBooking]
     {
         let requests = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
         let pending = requests.joined().filter { $0.booking.status == .pending }
@@ -20,10 +20,10 @@ enum SeatSale {
         let repriced = parties.joined().compactMap { booking in
             sale.prices[booking.number].map { booking.repriced($0.price) }
         }
-        return (try storeExceptSeats(sale, on: connection) + repriced, requests.map(sale.ignoredFields))
+        return try storeExceptSeats(sale, on: connection) + repriced
     }
 
-    /// Creates a ``Sale`` with the valid holds that the requests name.
+    /// Creates a ``Sale`` with the holds that the requests name.
     /// - Parameter seats: contains the requests' flights, whose locks must be held or queued.
     static func begin(
         to requests: [Sale.Request], of seats: Queued<SeatInventory>, logger: Logger,
@@ -31,11 +31,13 @@ enum SeatSale {
     ) throws(PostgresError) -> Sale {
         let named = requests.filter { $0.booking.status == .pending }.compactMap(\.hold)
         let lookup = HeldSeatRows.find(named, on: connection)
+        let users = HoldUseRows.find(named, on: connection)
         let seats = try seats()
         let holds = try lookup(seats)
         let invalid = requests.compactMap(\.hold).filter { holds[$0] == nil }
-        let unknown = try HeldSeatRows.unknown(among: invalid, logger: logger, on: connection)
-        return Sale(seats: seats, holds: holds, unknownHolds: unknown)
+        let holdUsers = try users()
+        let ended = try HeldSeatRows.ended(among: invalid, logger: logger, on: connection)
+        return Sale(seats: seats, holds: holds, endedHolds: ended, holdUsers: holdUsers)
     }
 
     /// Stores the used holds, the rejections and the prices. Only rejections need a round trip before the commit.
@@ -45,6 +47,7 @@ enum SeatSale {
         -> [StoredBooking]
     {
         HeldSeatRows.store(sale.holds, on: connection)
+        HoldUseRows.insert(sale.holdUses, on: connection)
         reprice(sale.prices, on: connection)
         return try BookingRows.reject(sale.rejections, on: connection)
     }

@@ -45,7 +45,7 @@ enum ExchangeRows {
         let numbers = PostgresBinding(.ints(replaced.map(\.number)))
         connection.enqueue(
             """
-            UPDATE bookings b SET reason = \(BookingOutcome.exchangedReason), replaced_by = r.request_id
+            UPDATE bookings b SET reason = \(BookingOutcome.Reason.exchanged.rawValue), replaced_by = r.request_id
             FROM unnest(\(numbers)::bigint[], \(new.map(\.requestID))::text[]) AS r(number, request_id)
             WHERE b.number = r.number AND b.number = ANY(\(numbers)::bigint[])
             """)

@@ -12,7 +12,7 @@ struct TripCancelCommand: BookingCommand {
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try bookings.requireOneTrip(namedIn: "request_ids")
-        try work.state.cancel(bookings, as: .cancelUnflown, by: received.publisher)
-        return CommandDecision(reply: done, cancellations: bookings)
+        try work.state.cancel(bookings, by: received.publisher)
+        return CommandDecision(reply: .done, cancellations: bookings)
     }
 }

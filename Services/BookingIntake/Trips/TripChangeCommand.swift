@@ -10,11 +10,11 @@ struct TripChangeCommand: BookingCommand {
 
     var accessSet: AccessSet { message.change.accessSet(on: message.requestIDs) }
 
-    var edits: [BookingEdit] { message.edits(in: delivery) }
+    var edits: [Edit] { message.edits(in: delivery) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try bookings.requireOneTrip(namedIn: "request_ids")
         return try work.decide(
-            message.change, on: bookings, by: received.publisher, ignoring: received.ignored, move: .rebook)
+            message.change, on: bookings, by: received.publisher, move: .rebook)
     }
 }

@@ -25,12 +25,15 @@ struct TripExchangeCommand: OrderedCommand {
         -> Execution
     {
         if !work.state.bookings(of: accessSet.creates).isEmpty { return try replyToDuplicate(in: work, on: connection) }
+        guard message.problems.isEmpty else { return .reply(.invalid(message.problems)) }
         let pairs: [(replaced: Booking, request: ReceivedRequest)]
         do { pairs = try work.state.exchange(message, by: received.publisher) } catch { return Execution(error) }
         let replaced = pairs.map(\.replaced)
         let publisher = replaced[0].publisher ?? received.sender
-        let new = pairs.map { NewBooking(request: work.sale.validated($0.request), publisher: publisher) }
-        guard let inserted = try Insertion.insertAllOrNone(new, on: connection) else { return .reply(Self.reused) }
+        let new = pairs.map { NewBooking(request: $0.request, publisher: publisher) }
+        guard let inserted = try Insertion.insertAllOrNone(new, work.sale, on: connection) else {
+            return .reply(Self.reused)
+        }
 
         let holder = received.sender
         let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
@@ -50,8 +53,7 @@ struct TripExchangeCommand: OrderedCommand {
                 work.rows(of: replaced).map { ($0, received.author) }, on: connection)
         }
         result.outcomesToPublish = isBooked ? result.cancelled : result.requested
-        let ignored = received.ignored + sale.ignoredFields(of: party)
-        result.exchange = try exchangeReply(with: result.requested, ignoring: ignored, in: work, on: connection)
+        result.exchange = try exchangeReply(with: result.requested, in: work, on: connection)
         return .done(result)
     }
 
@@ -64,26 +66,26 @@ struct TripExchangeCommand: OrderedCommand {
         let isDuplicate = stored.elementsEqual(message.requests) { row, replacement in
             // The stored hash covers the request as it was sent. After an erasure the columns are compared instead, and
             // they include the values that the request inherited from the replaced booking.
-            let former = work.state.bookings[replacement.replaces]?.details ?? PassengerDetails()
-            let matches = replacement.request.matches(row) || replacement.request.continuing(former).matches(row)
+            let continued = work.state.bookings[replacement.replaces].map(replacement.request.continuing)
+            let matches = replacement.request.matches(row) || continued?.matches(row) == true
             return row.requestID == replacement.request.requestID && row.replaces == replacement.replaces
                 && matches && row.booking.isVisible(to: received.publisher)
         }
         guard isDuplicate else { return .reply(Self.reused) }
         var result = CommandResult()
-        result.exchange = try exchangeReply(with: stored, ignoring: received.ignored, in: work, on: connection)
+        result.exchange = try exchangeReply(with: stored, in: work, on: connection)
         return .done(result)
     }
 
     /// The state of the exchange. While it is pending, the sender's address is stored for the final reply.
     private func exchangeReply(
-        with bookings: [StoredBooking], ignoring ignored: [String], in work: UnitOfWork,
+        with bookings: [StoredBooking], in work: UnitOfWork,
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> ExchangeAnswer {
-        if bookings.hasPending { GroupReplies.store([(message.id, delivery, ignored)], on: connection) }
+        if bookings.hasPending { GroupReplies.store([(message.id, delivery)], on: connection) }
         let groupID = work.state.bookings(of: accessSet.writes).first?.groupID
         let trip = try GroupRows.trips(of: bookings.map(\.booking), on: connection).values.first
-        return ExchangeAnswer(bookings, inGroup: groupID, trip: trip, ignoring: ignored)
+        return ExchangeAnswer(bookings, inGroup: groupID, trip: trip)
     }
 }
 

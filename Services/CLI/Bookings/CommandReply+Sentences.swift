@@ -14,16 +14,7 @@ extension CommandReply {
 
     /// The reason for a refusal, as a sentence without a final period.
     var reason: String {
-        if rawCode == CommandReply.erased.rawCode {
-            return "The passenger's data was erased, so the booking can't be given a name, address or comment"
-        }
         if let replacedBy { return "The booking was exchanged, and its replacement has the id \(replacedBy.printable)" }
-        switch rawCode.flatMap(SaleRefusal.init) {
-        case .wrongOrigin: return "The other flight departs from a different origin"
-        case .saleClosed: return "The sale of seats on the flight is closed"
-        case .priceChanged: return "The other flight costs more, so only an operator can move the booking"
-        default: break
-        }
         return switch code {
         case .invalidRequest: "The input is invalid"
         case .notFound: "Nothing was found with that name or id"
@@ -37,8 +28,12 @@ extension CommandReply {
         case .seatsBelowTaken: "The flight can't have so few seats: \((detail ?? "more are taken or held").printable)"
         case .seatsTaken: "The flight has passengers or held seats, so its route can't change"
         case .requestIDReused: "Another request has this id: nothing was booked"
-        case .wrongState, .unavailable, .notUnderstood, nil:
-            "The command was refused: \((detail ?? rawCode ?? "no reason was given").printable)"
+        case .erased: "The passenger's data was erased, so the booking can't be given a name, address or comment"
+        case .wrongOrigin: "The other flight departs from a different origin"
+        case .saleClosed: "The sale of seats on the flight is closed"
+        case .priceChanged: "The other flight costs more, so only an operator can move the booking"
+        default:
+            "The command was refused: \((detail ?? code?.rawValue ?? "no reason was given").printable)"
         }
     }
 }

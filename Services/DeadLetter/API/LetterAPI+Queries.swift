@@ -78,7 +78,7 @@ extension LetterAPI {
     /// Returns the `request_id` in the body of a command or event, after unpacking the body if necessary.
     static func requestID(in body: [UInt8]) -> String? {
         let contents = (try? Unpacking.unpack(body)) ?? body
-        return try? BookingCancel.read(contents).requestID
+        return try? ReceivedRequest(body: contents).requestID
     }
 }
 

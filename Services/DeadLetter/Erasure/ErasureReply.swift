@@ -16,7 +16,7 @@ struct ErasureReply: Encodable {
             bookings: person.bookings, letters: letters.prefix(Self.maxLetters).map(\.description).sorted())
         reply.upcoming = person.upcoming.map { Array($0.prefix(Self.maxBookings)) }
         reply.pending = person.pending.map { Array($0.prefix(Self.maxBookings)) }
-        self.reply = reply.ignoring(person.ignored ?? [])
+        self.reply = reply
         let lacksBookings = person.emptied.map { $0.count < person.bookings } ?? false
         if letters.count > Self.maxLetters || lacksBookings { cut.append("letters") }
         if reply.upcoming != person.upcoming { cut.append("upcoming") }

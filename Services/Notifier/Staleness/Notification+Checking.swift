@@ -101,8 +101,5 @@ extension BookingOutcome {
     }
 
     /// Whether the booking's flight, if any, is known to be registered. Otherwise the flight id is untrusted input.
-    var hasKnownFlight: Bool { status != .rejected || (refusal != nil && refusal != .unknownFlight) }
-
-    /// The reason for the rejection, if that reason concerns the flight or the price.
-    var refusal: SaleRefusal? { rawReason.flatMap(SaleRefusal.init).flatMap { $0.rejectsBookings ? $0 : nil } }
+    var hasKnownFlight: Bool { status != .rejected || reason?.concernsKnownFlight == true }
 }

@@ -85,10 +85,11 @@ struct English: Wording {
 
     func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "that destination"
+        let details = (outcome.problems ?? []).compactMap { field($0.field) }
         return switch outcome.reason {
-        case .invalidRequest:
-            "These details are missing or wrong: "
-                + (outcome.problems ?? []).map { field($0.field) }.joined(separator: ", ") + "."
+        case .invalidRequest where details.isEmpty:
+            "The request that we received contains an error. Please contact the shop or agency where you booked."
+        case .invalidRequest: "These details are missing or wrong: " + details.joined(separator: ", ") + "."
         case .expired: "The request expired before we could handle it."
         case .unknownDestination: "We do not fly to the destination you asked for."
         case .unknownFlight: "The flight you asked for does not exist."
@@ -97,13 +98,15 @@ struct English: Wording {
         case .flightCancelled: "The flight you asked for was cancelled."
         case .flightFull: "The flight you asked for has no free seats."
         case .group: "Another passenger of your group could not be booked, so nobody was."
-        case nil where outcome.refusal == .saleClosed: "The flight you asked for is no longer on sale."
-        case nil where outcome.refusal == .priceChanged: "The price changed before we could book."
-        case nil: ""
+        case .saleClosed: "The flight you asked for is no longer on sale."
+        case .priceChanged: "The price changed before we could book."
+        case .holdUsed: "This passenger already has a booking on this flight."
+        default: ""
         }
     }
 
-    private func field(_ name: String) -> String {
+    /// The words for a field that the passenger has filled in; nil for a field that only the shop knows.
+    private func field(_ name: String) -> String? {
         switch name {
         case "passenger_name": "passenger's name"
         case "passenger_age": "passenger's age"
@@ -112,10 +115,9 @@ struct English: Wording {
         case "has_pet": "pet"
         case "has_promotion": "promotion"
         case "flight_id": "flight"
-        case "expected_total": "expected price"
-        case "hold_id": "seat hold"
-        case "expires_at": "expiry of the request"
-        default: name
+        case "phone": "phone number"
+        case "language": "language"
+        default: nil
         }
     }
 

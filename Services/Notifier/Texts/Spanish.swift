@@ -85,10 +85,11 @@ struct Spanish: Wording {
 
     func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "ese destino"
+        let details = (outcome.problems ?? []).compactMap { field($0.field) }
         return switch outcome.reason {
-        case .invalidRequest:
-            "Estos datos faltan o no son válidos: "
-                + (outcome.problems ?? []).map { field($0.field) }.joined(separator: ", ") + "."
+        case .invalidRequest where details.isEmpty:
+            "La solicitud que recibimos tiene un error. Comuníquese con la tienda o agencia donde reservó."
+        case .invalidRequest: "Estos datos faltan o no son válidos: " + details.joined(separator: ", ") + "."
         case .expired: "La solicitud venció antes de que pudiéramos atenderla."
         case .unknownDestination: "No volamos al destino pedido."
         case .unknownFlight: "El vuelo pedido no existe."
@@ -97,13 +98,15 @@ struct Spanish: Wording {
         case .flightCancelled: "El vuelo pedido fue cancelado."
         case .flightFull: "El vuelo pedido no tiene puestos libres."
         case .group: "No se pudo reservar para otra persona de su grupo, así que no se reservó para nadie."
-        case nil where outcome.refusal == .saleClosed: "El vuelo pedido ya no está a la venta."
-        case nil where outcome.refusal == .priceChanged: "El precio cambió antes de que pudiéramos reservar."
-        case nil: ""
+        case .saleClosed: "El vuelo pedido ya no está a la venta."
+        case .priceChanged: "El precio cambió antes de que pudiéramos reservar."
+        case .holdUsed: "Este pasajero ya tiene una reserva en este vuelo."
+        default: ""
         }
     }
 
-    private func field(_ name: String) -> String {
+    /// The words for a field that the passenger has filled in; nil for a field that only the shop knows.
+    private func field(_ name: String) -> String? {
         switch name {
         case "passenger_name": "nombre del pasajero"
         case "passenger_age": "edad del pasajero"
@@ -112,10 +115,9 @@ struct Spanish: Wording {
         case "has_pet": "mascota"
         case "has_promotion": "promoción"
         case "flight_id": "vuelo"
-        case "expected_total": "precio esperado"
-        case "hold_id": "puesto apartado"
-        case "expires_at": "vencimiento de la solicitud"
-        default: name
+        case "phone": "teléfono"
+        case "language": "idioma"
+        default: nil
         }
     }
 

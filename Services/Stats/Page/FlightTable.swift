@@ -62,7 +62,7 @@ struct FlightTable {
     }
 
     @HTMLBuilder private func availability(of flight: Flight) -> HTML {
-        if flight.rawStatus != nil, flight.status != .scheduled {
+        if flight.status != nil, flight.status != .scheduled {
             tag("span", ["class": flight.status == .cancelled ? "badge cancelled" : "badge"]) { status(of: flight) }
         } else if flight.hasSaleEnded {
             tag("span", ["class": "badge pending"]) { context.localized("sale ended", "venta cerrada") }
@@ -82,7 +82,7 @@ struct FlightTable {
         case .scheduled: context.localized("scheduled", "programado")
         case .departed: context.localized("departed", "ya salió")
         case .cancelled: context.localized("cancelled", "cancelado")
-        case nil: flight.rawStatus ?? ""
+        default: flight.status?.rawValue ?? ""
         }
     }
 

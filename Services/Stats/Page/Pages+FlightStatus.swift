@@ -18,7 +18,7 @@ extension Pages {
             return context.localized(
                 "Departed at \(departure), with \(taken) of \(seats) seats taken.",
                 "Salió el \(departure), con \(taken) de \(seats) puestos ocupados.")
-        case .scheduled, nil:
+        default:
             let free = context.formatter.count(flight.availableSeats)
             let sale = flight.hasSaleEnded ? context.localized(" The sale has ended.", " La venta ya cerró.") : ""
             return context.localized(
@@ -41,7 +41,7 @@ extension Pages {
             context.localized(
                 "No booking was cancelled with this flight.", "Ninguna reserva se canceló con este vuelo.")
         case .departed: context.localized("This flight has no passengers.", "No tiene pasajeros.")
-        case .scheduled, nil: context.localized("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
+        default: context.localized("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
         }
     }
 }

@@ -8,13 +8,15 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
     public let groupID: String
     /// The requests, in the order in which they take seats.
     public let requests: [ReceivedRequest]
+    /// The problems of the unknown fields beside ``requests``. They refuse the group, unless it is a duplicate.
+    package private(set) var problems: [Problem] = []
 
     static let fieldNames = ["group_id", "requests"]
 
     /// Parses a message body. A request with invalid fields stays in the group, so that booking-intake can reject all
     /// requests together.
     /// - Throws: ``CommandError`` if the group id or the list is invalid, or if a request has no valid `request_id`.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> BookingGroup {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> BookingGroup {
         var fields = try Fields.of(body, named: fieldNames)
         let groupID = fields.required("group_id", Rules.requestID)
         let objects = fields.required("requests", .objects(sizes, each: "like a booking.request"))
@@ -23,12 +25,13 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
             var member = Fields(object, named: BookingRequest.fieldNames)
             if member.required("request_id", Rules.requestID) != nil {
                 requests.append(ReceivedRequest(object))
+                try DryRun.refuse(in: object, unknown: member.unknown, prefix: "requests[\(index)].")
             } else {
-                fields.report(member.problems, in: "requests[\(index)]")
+                fields.report(member.allProblems, in: "requests[\(index)]")
             }
         }
-        guard let groupID else { throw .invalid(fields.problems) }
-        return try fields.result(BookingGroup(groupID: groupID, requests: requests))
+        let unknown = try fields.unknownMembersOfValidMessage()
+        return BookingGroup(groupID: groupID ?? "", requests: requests, problems: unknown)
     }
 
     /// A stable hash of the requests and their order. Releases up to 0.4 recognise a duplicate group by this hash.
@@ -68,24 +71,20 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
         public let status: BookingLine.Status
         /// The total price in minor units; nil unless the booking was confirmed.
         public let totalPrice: Int?
-        /// The `reason` field as it was received: why the request was rejected, or why the booking was cancelled
-        /// without a request to cancel it. Nil otherwise.
-        public package(set) var rawReason: String?
-        /// The actual total price in minor units, which differs from the request's `expected_total`; nil unless the
-        /// reason is `price_changed`.
+        /// Why the request was rejected, or why the booking was cancelled without a request to cancel it; otherwise nil.
+        public let reason: BookingOutcome.Reason?
+        /// The actual total price in minor units, which is not the agreed price; nil unless the reason is `price_changed`.
         public package(set) var currentTotal: Int?
         /// The invalid fields of the request; nil unless the reason is `invalid_request`. If the problems of all
         /// requests do not fit into a message, the last lines have none; fetch those with a ``BookingQuery``.
         public package(set) var problems: [Problem]?
-        /// The case for ``rawReason``; nil if that property is nil, or has a value without a case in this version.
-        public var reason: BookingOutcome.Reason? { rawReason.flatMap(BookingOutcome.Reason.init) }
 
         /// Creates a line without a booking number and without problems.
         public init(requestID: String, status: BookingLine.Status, totalPrice: Int?, reason: BookingOutcome.Reason?) {
             self.requestID = requestID
             self.status = status
             self.totalPrice = totalPrice
-            rawReason = reason?.rawValue
+            self.reason = reason
         }
 
         private enum CodingKeys: String, CodingKey {
@@ -93,7 +92,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
             case bookingNumber = "booking_number"
             case status
             case totalPrice = "total_price"
-            case rawReason = "reason"
+            case reason
             case currentTotal = "current_total"
             case problems
         }
@@ -106,10 +105,8 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
     public package(set) var publisher: String?
     /// The bookings, in the order of the requests.
     public let bookings: [Line]
-    /// The names of the fields of the group and its requests that had no effect; nil if there are none.
-    public package(set) var ignored: [String]?
 
-    /// Creates a reply without ignored fields.
+    /// Creates a reply without a publisher.
     public init(groupID: String, bookings: [Line]) {
         self.groupID = groupID
         self.bookings = bookings
@@ -117,7 +114,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
     private enum CodingKeys: String, CodingKey {
         case groupID = "group_id"
-        case publisher, bookings, ignored
+        case publisher, bookings
     }
 }
 
@@ -125,13 +122,20 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 public struct GroupCancel: TableMessage {
     /// The ``BookingGroup/groupID`` of the group to cancel.
     public var groupID = ""
+    /// As ``BookingCancel/force``. Without it, a group with any flown booking is refused as a whole.
+    public var force: Bool?
 
     /// Creates an empty command. Set ``groupID`` before you send it.
     public init() {}
 
     /// Creates a command that cancels the group with this id.
-    public init(groupID: String) { self.groupID = groupID }
+    public init(groupID: String, force: Bool? = nil) {
+        self.groupID = groupID
+        self.force = force
+    }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("group_id", required: \Self.groupID, Rules.requestID)]
+    package static let fields = [
+        MessageField("group_id", required: \Self.groupID, Rules.requestID),
+        MessageField("force", \Self.force, Rules.flag),
+    ]
 }

@@ -2,7 +2,7 @@
 /// forecasts include it. The booking takes no seat, and nobody is notified.
 public struct BookingRecord: Encodable, Sendable, Equatable {
     /// The passenger and the destination. The request's flight and expiry time have no effect.
-    public let request: BookingRequest
+    public private(set) var request: BookingRequest
     /// The time at which the other system confirmed the booking. It must not be in the future.
     public let confirmedAt: Timestamp
     /// The amounts that the other system charged.
@@ -10,12 +10,11 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
     /// The content hash as releases 0.2 and 0.3 computed it; they read neither alternative field spellings nor kombu's
     /// typed values. Nil if that hash equals ``contentHash``, or if those releases refused the record.
     package private(set) var literalHash: Int?
-    /// The problems of fields that releases 0.2 and 0.3 did not read. A record with problems must not be stored. It is
-    /// still returned, because it may be a duplicate of a record that those releases have stored.
+    /// The problems of unknown fields, and of fields that earlier releases did not read. A record with problems must
+    /// not be stored. It is still returned, because it may be a duplicate of a stored record.
     package private(set) var problems: [Problem] = []
 
-    static let fieldNames =
-        BookingRequest.hashedFields.map(\.name) + ["confirmed_at", "base_fare", "discount", "tax", "pet_tax"]
+    static let fieldNames = BookingRequest.fieldNames + ["confirmed_at", "base_fare", "discount", "tax", "pet_tax"]
 
     /// Creates a record. The values are validated by booking-intake, not by this initializer.
     public init(request: BookingRequest, confirmedAt: Timestamp, price: Price) {
@@ -26,23 +25,27 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
 
     /// Parses and validates a message body. `now` is the latest permitted time of confirmation.
     /// - Throws: ``CommandError`` if the body is not a JSON object, or a field is invalid.
-    public static func read(_ body: [UInt8], now: Timestamp = .now) throws(CommandError) -> BookingRecord {
+    package static func read(_ body: [UInt8], now: Timestamp = .now) throws(CommandError) -> BookingRecord {
         var fields = try Fields.of(body, named: fieldNames)
         var literalFields = Fields(fields.object)
-        let literal = try? read(&literalFields, now: now)
+        let literal = readHashedFields(&literalFields, now: now)
         if let literal, literalFields.isFullyRead { return literal }
-        do throws(CommandError) {
-            var record = try read(&fields, now: now)
-            if literal?.contentHash != record.contentHash { record.literalHash = literal?.contentHash }
-            return record
-        } catch {
-            guard var record = literal else { throw error }
-            record.problems = fields.problems
-            return record
+        try DryRun.refuse(in: fields.object, unknown: fields.unknown)
+        guard var record = readHashedFields(&fields, now: now) ?? literal else { throw .invalid(fields.allProblems) }
+        if literal?.contentHash != record.contentHash { record.literalHash = literal?.contentHash }
+        for field in BookingRequest.checkoutFields { field.read(&fields, &record.request) }
+        if record.request.holdID != nil {
+            fields.report("hold_id", "is not allowed: a record has no seat", .notAllowed)
         }
+        if let total = record.request.expectedTotal, total != record.price.total {
+            fields.report("expected_total", "must be the total of the record's amounts", .notAllowed)
+        }
+        record.problems = fields.allProblems
+        return record
     }
 
-    private static func read(_ fields: inout Fields, now: Timestamp) throws(CommandError) -> BookingRecord {
+    /// Returns nil if one of these fields is invalid.
+    private static func readHashedFields(_ fields: inout Fields, now: Timestamp) -> BookingRecord? {
         var request = BookingRequest()
         for field in BookingRequest.hashedFields { field.read(&fields, &request) }
         let confirmedAt = fields.required("confirmed_at", Rules.time)
@@ -59,9 +62,11 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
         if let petTax, petTax > 0, !request.hasPet, fields.isValid("has_pet") {
             fields.report("pet_tax", "must be 0 without a pet", .notAllowed)
         }
-        guard let confirmedAt, let baseFare, let discount, let tax, let petTax else { throw .invalid(fields.problems) }
+        guard fields.problems.isEmpty, let confirmedAt, let baseFare, let discount, let tax, let petTax else {
+            return nil
+        }
         let price = Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
-        return try fields.result(BookingRecord(request: request, confirmedAt: confirmedAt, price: price))
+        return BookingRecord(request: request, confirmedAt: confirmedAt, price: price)
     }
 
     /// A stable hash of the record without its request id. It distinguishes a duplicate from a different record with

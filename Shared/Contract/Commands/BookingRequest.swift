@@ -15,12 +15,21 @@ public struct BookingRequest: FieldTable {
     /// The name of a registered destination, 1 to 100 code points. Names are case-sensitive, and are compared in
     /// Unicode NFC.
     public var destination = ""
-    /// Whether the passenger travels with a pet, which adds the destination's pet tax to the price.
-    public var hasPet = false
-    /// Whether the promotion applies, which deducts 10 % of the base fare.
-    public var hasPromotion = false
-    /// The id of the flight on which to take a seat, 1 to 100 code points. With nil, the booking has no seat; an
-    /// installation with `REQUIRE_FLIGHT=1` rejects such a request.
+    /// Whether the passenger travels with a pet, which adds the destination's pet tax to the price. Unless you set this
+    /// property, it is false, but a replacement in a ``TripExchange`` keeps the value of the replaced booking.
+    public var hasPet: Bool {
+        get { givenPet ?? false }
+        set { givenPet = newValue }
+    }
+    /// Whether the promotion applies, which deducts 10 % of the base fare. The default is as for ``hasPet``.
+    public var hasPromotion: Bool {
+        get { givenPromotion ?? false }
+        set { givenPromotion = newValue }
+    }
+    var givenPet: Bool?
+    var givenPromotion: Bool?
+    /// The id of the flight on which to take a seat, 1 to 100 code points. It is required if the destination has any
+    /// flight, unless the setting `REQUIRE_FLIGHT` says otherwise.
     public var flightID: String?
     /// The deadline of the request. If booking-intake processes the request later, it is rejected with `expired`. Nil
     /// means no deadline.
@@ -28,12 +37,13 @@ public struct BookingRequest: FieldTable {
     /// The total price that the customer has accepted, in minor units. If the price differs, the request is rejected
     /// with `price_changed`. Nil accepts any price.
     public var expectedTotal: Int?
-    /// The id of a ``SeatHold`` of the same publisher, from which the request takes its seat and its fare. A hold that
-    /// is unknown, expired or used up is ignored.
+    /// The id of a ``SeatHold`` of the same publisher, from which the request takes its seat and its fare. If the hold
+    /// has ended, the request is rejected rather than sold at a higher price.
     public var holdID: String?
-    /// The passenger's phone number, up to 32 characters. An unusable value is ignored.
+    /// The passenger's phone number, up to 32 characters.
     public var phone: String?
-    /// The language of the passenger's mails: `es` or `en`. An unusable value is ignored.
+    /// The language of the passenger's mails, as a tag such as `es` or `en-US`. Any language other than Spanish and
+    /// English means the installation's language.
     public var language: String?
 
     /// Creates an empty request. Set the request id, the passenger, the e-mail address and the destination before you
@@ -43,15 +53,15 @@ public struct BookingRequest: FieldTable {
     /// Creates a request for one passenger. Set the optional properties afterwards to use a hold or a firm price.
     public init(
         requestID: String, passengerName: String, passengerAge: Int, email: String, destination: String,
-        hasPet: Bool = false, hasPromotion: Bool = false, flightID: String? = nil, expiresAt: Timestamp? = nil
+        hasPet: Bool? = nil, hasPromotion: Bool? = nil, flightID: String? = nil, expiresAt: Timestamp? = nil
     ) {
         self.requestID = requestID
         self.passengerName = passengerName
         self.passengerAge = passengerAge
         self.email = email
         self.destination = destination
-        self.hasPet = hasPet
-        self.hasPromotion = hasPromotion
+        givenPet = hasPet
+        givenPromotion = hasPromotion
         self.flightID = flightID
         self.expiresAt = expiresAt
     }
@@ -67,18 +77,17 @@ public struct BookingRequest: FieldTable {
     /// letter case of the e-mail address.
     public var contentHash: Int { hash() }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = hashedFields + checkoutFields
+    package static let fields = hashedFields + checkoutFields
 
-    /// The names of the fields in which a duplicate may differ from the original request.
-    package static let uncomparedNames = Set(["expires_at"] + checkoutFields.map(\.name))
+    /// The names of the fields in which a duplicate must equal the original request.
+    package static let comparedNames = Set(hashedFields.map(\.name)).subtracting(["expires_at"])
 
-    /// The fields that are excluded from the hash. `booking.record` does not have them.
-    private static let checkoutFields = [
+    /// The fields that are excluded from the hash.
+    static let checkoutFields = [
         MessageField("expected_total", \Self.expectedTotal, Rules.total),
         MessageField("hold_id", \Self.holdID, Rules.requestID),
-        MessageField("phone", lenient: \Self.phone, Rules.phone),
-        MessageField("language", lenient: \Self.language, Rules.mailLanguage),
+        MessageField("phone", unlessBlank: \Self.phone, Rules.phone),
+        MessageField("language", unlessBlank: \Self.language, Rules.mailLanguage),
     ]
 
     /// The fields that the content hash covers, preceded by the request id. Add new fields at the end, because stored
@@ -89,19 +98,19 @@ public struct BookingRequest: FieldTable {
         MessageField("passenger_age", required: \Self.passengerAge, Rules.passengerAge),
         MessageField("email", required: \Self.email, Rules.email),
         MessageField("destination", required: \Self.destination, Rules.destination),
-        MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
-        MessageField("has_promotion", withDefault: \Self.hasPromotion, Rules.flag),
+        MessageField("has_pet", falseIfOmitted: \Self.givenPet),
+        MessageField("has_promotion", falseIfOmitted: \Self.givenPromotion),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
         MessageField("expires_at", \Self.expiresAt, Rules.time),
     ]
 
-    /// Parses a message body. A request with invalid fields is returned with its problems, because booking-intake
-    /// stores such a request as rejected.
-    /// - Throws: ``Unreadable`` if the body is not a JSON object, or has no valid `request_id`.
-    public static func read(_ body: [UInt8]) throws(Unreadable) -> ReceivedRequest {
-        let object = try JSON.object(body)
-        let received = ReceivedRequest(object)
-        if received.requestID.isEmpty { _ = try Fields.requestID(in: object, among: fieldNames) }
+    /// Parses a message body. A request with invalid or unknown fields is returned with its problems, because
+    /// booking-intake stores such a request as rejected.
+    /// - Throws: if the body is not a JSON object, has no valid `request_id`, or asks for a dry run.
+    package static func read(_ body: [UInt8]) throws(CommandError) -> ReceivedRequest {
+        let received: ReceivedRequest
+        do { received = try ReceivedRequest(body: body) } catch { throw .unreadable(error) }
+        try DryRun.refuse(in: received.source?.object, unknown: received.problems)
         return received
     }
 

@@ -10,6 +10,5 @@ public struct BookingResend: TableMessage {
     /// Creates a command that resends the mail for the booking with this request id.
     public init(requestID: String) { self.requestID = requestID }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("request_id", required: \Self.requestID, Rules.requestID)]
+    package static let fields = [MessageField("request_id", required: \Self.requestID, Rules.requestID)]
 }

@@ -18,8 +18,7 @@ public struct BookingComment: TableMessage {
         self.rating = rating
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("text", required: \Self.text, Rule.text(1...2_000)),
         MessageField("rating", \Self.rating, Rule.integer(1...5)),
@@ -64,8 +63,7 @@ public struct CommentsQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
         MessageField("sentiment", \Self.sentiment, .oneOf()),
@@ -143,16 +141,16 @@ public struct CommentFigures: Codable, Sendable, Equatable {
 }
 
 /// The reply to `query.opinions`, from booking-intake to stats: the comment statistics for a report.
-public struct OpinionAnswer: Codable, Sendable, Equatable {
+package struct OpinionAnswer: Codable, Sendable, Equatable {
     /// The statistics of the whole report; nil if there are no comments.
-    public let comments: CommentFigures?
+    package let comments: CommentFigures?
     /// The statistics of each period that has comments, keyed by the period's first day.
-    public let periods: [String: CommentFigures]
+    package let periods: [String: CommentFigures]
     /// The topics of the complaints, most frequent first.
-    public let complaints: [CommentTopic]
+    package let complaints: [CommentTopic]
 
     /// Creates a reply from the totals, the statistics by period and the topics of complaints.
-    public init(comments: CommentFigures?, periods: [String: CommentFigures], complaints: [CommentTopic]) {
+    package init(comments: CommentFigures?, periods: [String: CommentFigures], complaints: [CommentTopic]) {
         self.comments = comments
         self.periods = periods
         self.complaints = complaints

@@ -21,8 +21,7 @@ public struct CustomerForget: TableMessage {
         self.preview = preview
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("email", required: \Self.email, Rules.email),
         MessageField("preview", dryRun: \Self.preview),
     ]
@@ -30,27 +29,20 @@ public struct CustomerForget: TableMessage {
 
 /// The message `customer.forgotten`, from booking-intake to dead-letter. It reports an erasure, so that dead-letter can
 /// find the person's dead letters and reply to `customer.forget`.
-public struct CustomerForgotten: Codable, Sendable, Equatable {
+package struct CustomerForgotten: Codable, Sendable, Equatable {
     /// The e-mail address to search for in the dead letters.
-    public let email: String
+    package let email: String
     /// The number of erased bookings.
-    public let bookings: Int
-    /// The names of the fields of `customer.forget` that had no effect; nil if there are none.
-    public let ignored: [String]?
+    package let bookings: Int
     /// The request ids of the erased bookings whose flights have not departed.
-    public var upcoming: [String]?
+    package var upcoming: [String]?
     /// The request ids of the person's pending bookings, which were not erased.
-    public var pending: [String]?
+    package var pending: [String]?
     /// The request ids of the erased bookings; only the newest if not all ids fit into the message.
     package var emptied: [String]?
 
-    /// Creates a message without ignored fields.
-    public init(email: String, bookings: Int) { self.init(email: email, bookings: bookings, ignored: []) }
-
-    /// Creates a message that passes on the command's ignored fields for the reply. At most 20 names are kept.
-    public init(email: String, bookings: Int, ignored: [String]) {
+    package init(email: String, bookings: Int) {
         self.email = email
         self.bookings = bookings
-        self.ignored = ignored.isEmpty ? nil : UnknownFields.listed(ignored)
     }
 }

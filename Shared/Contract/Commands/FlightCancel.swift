@@ -36,8 +36,7 @@ public struct FlightCancel: TableMessage {
         self.force = force
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("move_to", oneOrList: \Self.alternatives, upTo: 20, Rules.flightID),
         MessageField("preview", dryRun: \Self.preview),
@@ -46,7 +45,7 @@ public struct FlightCancel: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if the cancelled flight is among the alternatives.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> FlightCancel {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> FlightCancel {
         try readFields(body) { command, fields in
             guard command.alternatives.contains(command.flightID) else { return }
             fields.report("move_to", "must be another flight", .notAllowed)
@@ -77,8 +76,7 @@ public struct PassengersQuery: TableMessage {
         self.after = after
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.numericCursor),
         MessageField("lost_seat", \Self.lostSeat, Rules.flag),

@@ -1,17 +1,18 @@
 /// The command `flight.schedule`, which registers or changes a flight. Only operators may send it.
 ///
-/// The properties of the type ``FieldUpdate`` keep their stored values unless you assign `.set` or `.remove`.
+/// A new flight needs a destination, a departure and seats. For a registered flight, a property that is nil or `.keep`
+/// keeps its stored value, so set only what you want to change.
 public struct FlightSchedule: TableMessage {
     /// The id of the flight, 1 to 100 code points. An unknown id registers a new flight.
     public var flightID = ""
     /// The name of a registered destination. Changing it while seats are taken or held is refused with `seats_taken`.
-    public var destination = ""
+    public var destination: String?
     /// The departure time. Changing it publishes `booking.changed` for the flight's confirmed bookings.
-    public var departsAt = Timestamp(milliseconds: 0)
+    public var departsAt: Timestamp?
     /// The capacity, 0 to 1,000,000. A number below the taken and held seats is refused with `seats_below_taken`.
-    public var seats = 0
+    public var seats: Int?
     /// The sender's version number of this change, from 0. The command has no effect unless this number is greater than
-    /// the stored revision. With nil, a redelivered older command can overwrite a newer command.
+    /// the stored revision, and is refused if it repeats the stored revision with other values.
     public var revision: Int?
     /// If true, a flight with passengers may move by more than a day from the past to the future, or the reverse.
     /// Otherwise such a command is refused with `flight_departed`.
@@ -30,12 +31,18 @@ public struct FlightSchedule: TableMessage {
     /// flight get `sale_closed`. With `.keep`, a stored time within the last day before the departure moves by as much
     /// as the departure.
     public var saleEndsAt = FieldUpdate<Timestamp>.keep
+    /// The removable fields that the message has as `null` without removing them. Such a field must have no stored
+    /// value, because the sender may mean either to keep or to remove that value.
+    package private(set) var nullFields: [String] = []
 
-    /// Creates an empty command. Set ``flightID``, ``destination``, ``departsAt`` and ``seats`` before you send it.
+    /// Creates an empty command. Set ``flightID`` before you send it.
     public init() {}
 
     /// Creates a command that schedules a flight. The origin, arrival, fare, tax and end of sale are `.keep`.
-    public init(flightID: String, destination: String, departsAt: Timestamp, seats: Int, revision: Int? = nil) {
+    public init(
+        flightID: String, destination: String? = nil, departsAt: Timestamp? = nil, seats: Int? = nil,
+        revision: Int? = nil
+    ) {
         self.flightID = flightID
         self.destination = destination
         self.departsAt = departsAt
@@ -43,14 +50,17 @@ public struct FlightSchedule: TableMessage {
         self.revision = revision
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
-        MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("destination", required: \Self.destination, Rules.destination),
-        MessageField("departs_at", required: \Self.departsAt, Rules.time),
-        MessageField("seats", required: \Self.seats, Rules.seats),
-        MessageField("revision", \Self.revision, Rules.revision),
-        MessageField("force", \Self.force, Rules.flag),
+    package static let fields =
+        [
+            MessageField("flight_id", required: \Self.flightID, Rules.flightID),
+            MessageField("destination", neverNull: \Self.destination, Rules.destination),
+            MessageField("departs_at", neverNull: \Self.departsAt, Rules.time),
+            MessageField("seats", neverNull: \Self.seats, Rules.seats),
+            MessageField("revision", \Self.revision, Rules.revision),
+            MessageField("force", \Self.force, Rules.flag),
+        ] + removable + [MessageField("remove", removing: removable, nulls: \Self.nullFields)]
+
+    private static let removable = [
         MessageField("origin", update: \Self.origin, Rules.destination),
         MessageField("arrives_at", update: \Self.arrivesAt, Rules.time),
         MessageField("base_fare", update: \Self.baseFare, Rules.amount),
@@ -58,24 +68,22 @@ public struct FlightSchedule: TableMessage {
         MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
 
-    /// Parses and validates a message body.
-    /// - Throws: ``CommandError`` if a field is invalid, or if the arrival is not after the departure.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> FlightSchedule {
-        try readFields(body) { command, fields in
-            guard case .set(let arrival) = command.arrivesAt, arrival <= command.departsAt else { return }
-            fields.report("arrives_at", "must be after departs_at", .outOfRange)
-        }
+    /// The names of the flight's values that the command sets or removes.
+    package var changedFields: [String] {
+        givenFields.filter { !["flight_id", "revision", "force", "remove"].contains($0) }
+            + Self.removable.filter { $0.isRemoved(by: self) }.map(\.name)
     }
 
     /// Returns the values that the flight has after this command.
     /// - Parameter stored: the flight before the command; nil for a new flight.
     package func terms(after stored: Flight?) -> SaleTerms {
-        let delay = departsAt.milliseconds - (stored?.departsAt ?? departsAt).milliseconds
+        var delay: Int64 = 0
+        if let departsAt, let stored { delay = departsAt.milliseconds - stored.departsAt.milliseconds }
         func delayed(_ time: Timestamp) -> Timestamp { Timestamp(milliseconds: time.milliseconds + delay) }
         var terms = SaleTerms()
-        terms.destination = destination
-        terms.departsAt = departsAt
-        terms.seats = seats
+        terms.destination = destination ?? stored?.destination
+        terms.departsAt = departsAt ?? stored?.departsAt
+        terms.seats = seats ?? stored?.seats
         terms.origin = origin.applied(to: stored?.origin)
         terms.arrivesAt = arrivesAt.applied(to: stored?.arrivesAt.map(delayed))
         terms.baseFare = baseFare.applied(to: stored?.baseFare)
@@ -83,6 +91,26 @@ public struct FlightSchedule: TableMessage {
         terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleCutoff.map(delayed) ?? stored?.saleEndsAt)
         return terms
     }
+
+    /// Returns the problems that depend on the stored flight, which is nil for a new flight.
+    package func problems(after stored: Flight?) -> [Problem] {
+        let terms = terms(after: stored)
+        let given = Self.names(in: terms)
+        var problems = ["destination", "departs_at", "seats"].filter { !given.contains($0) }.map {
+            Problem(field: $0, problem: "is missing, and the flight is not registered yet", code: .missing)
+        }
+        problems += nullFields.filter(given.contains).map {
+            let problem = "is null, but has a stored value: omit the field to keep the value, or name it in remove"
+            return Problem(field: $0, problem: problem, code: .notAllowed)
+        }
+        if let arrival = terms.arrivesAt, let departure = terms.departsAt, arrival <= departure {
+            problems.append(Problem(field: "arrives_at", problem: "must be after departs_at", code: .outOfRange))
+        }
+        return problems
+    }
+
+    /// The names of the fields that have a value.
+    private static func names(in terms: SaleTerms) -> [String] { (try? JSON.object(JSON.encode(terms)))?.names ?? [] }
 
     /// Whether the command replaces or removes the flight's origin, rather than correcting letter case or accents.
     package func replacesOrigin(of stored: Flight) -> Bool {
@@ -93,6 +121,7 @@ public struct FlightSchedule: TableMessage {
     /// Whether moving a flight with passengers from its `former` departure needs ``force``. A move of up to a day never
     /// does, because it may be a delay or an early departure that is entered afterwards.
     package func needsForce(from former: Timestamp, now: Timestamp) -> Bool {
+        guard let departsAt else { return false }
         let crossesPresent = (former <= now) != (departsAt <= now)
         return crossesPresent && abs(departsAt.milliseconds - former.milliseconds) > 24 * 3_600_000
     }

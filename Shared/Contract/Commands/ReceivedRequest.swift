@@ -5,8 +5,8 @@ public struct ReceivedRequest: Sendable, Equatable {
     public var requestID: String { contents.request.requestID }
     /// The values of the request's valid fields.
     public private(set) var contents: BookingContents
-    /// The problems of the invalid fields, in the order of the fields in the schema; empty for a valid request.
-    public private(set) var problems: [Problem]
+    /// The problems of the invalid fields in the order of the schema, and then those of the unknown fields.
+    public let problems: [Problem]
     /// The hash that ``BookingRequest/contentHash`` describes. Invalid fields are hashed with their raw JSON.
     public let contentHash: Int
     /// The content hash as release 0.1 computed it, which accepted blank names; nil if it equals ``contentHash``.
@@ -14,15 +14,21 @@ public struct ReceivedRequest: Sendable, Equatable {
     /// The content hash as releases 0.2 and 0.3 computed it; they read neither alternative field spellings nor kombu's
     /// typed values.
     package let literalHash: Int
-    /// The names of the members that had no effect.
-    let ignored: [String]
-    /// The raw fields of the message, for hashing invalid values; nil if all fields are valid.
-    private let source: Fields?
+    /// The raw fields of the message, for hashing invalid values; nil if the request has no problem.
+    let source: Fields?
 
     /// The request if all its fields are valid; otherwise nil.
     public var valid: BookingRequest? { problems.isEmpty ? contents.request : nil }
 
-    init(_ object: JSON.Object) {
+    /// - Throws: if the body is not a JSON object, or has no valid `request_id`.
+    package init(body: [UInt8]) throws(Unreadable) {
+        let object = try JSON.object(body)
+        self.init(object)
+        if requestID.isEmpty { try Fields.requireRequestID(in: object, among: BookingRequest.fieldNames) }
+    }
+
+    /// - Parameter others: the names of further fields that the caller reads from the object.
+    init(_ object: JSON.Object, besides others: [String] = []) {
         var fields = Fields(object)
         var request = BookingRequest(&fields)
         literalHash = request.hash(invalid: fields.problems.map(\.field), in: fields)
@@ -31,15 +37,14 @@ public struct ReceivedRequest: Sendable, Equatable {
             formerHash = nil
         } else {
             let former = Self.hashWithBlankName(of: request, fields) ?? literalHash
-            fields = Fields(object, named: BookingRequest.fieldNames)
+            fields = Fields(object, named: BookingRequest.fieldNames + others)
             request = BookingRequest(&fields)
             contentHash = request.hash(invalid: fields.problems.map(\.field), in: fields)
             formerHash = former == contentHash ? nil : former
         }
         contents = BookingContents(request: request, invalid: fields.problems.map(\.field))
-        problems = fields.problems
-        ignored = fields.unknown
-        source = fields.problems.isEmpty ? nil : fields
+        problems = fields.allProblems
+        source = problems.isEmpty ? nil : fields
     }
 
     /// Wraps a request that is about to be sent, without validating it.
@@ -49,7 +54,6 @@ public struct ReceivedRequest: Sendable, Equatable {
         contentHash = request.contentHash
         formerHash = nil
         literalHash = contentHash
-        ignored = []
         source = nil
     }
 
@@ -60,18 +64,12 @@ public struct ReceivedRequest: Sendable, Equatable {
         return request.hash(invalid: contents.invalid.filter { $0 != "expires_at" }, in: source)
     }
 
-    /// Makes the request invalid if it has no `flight_id`. The hashes do not change, so duplicates are still
-    /// recognised.
-    package mutating func requireFlight() {
-        guard contents.request.flightID == nil, !contents.invalid.contains("flight_id") else { return }
-        problems.append(Problem(field: "flight_id", problem: "is missing", code: .missing))
-    }
-
-    /// Returns the request with a missing flight, phone number or language taken from the booking that it replaces. The
-    /// hashes do not change.
-    package func continuing(_ former: BookingChanged.Before) -> ReceivedRequest {
+    /// Returns the request with its omitted values taken from the booking that it replaces. The hashes do not change.
+    package func continuing(_ former: BookingChanged.Before, hasPet: Bool?, hasPromotion: Bool?) -> ReceivedRequest {
         var request = contents.request
         request.flightID = request.flightID ?? former.flightID
+        request.givenPet = request.givenPet ?? hasPet
+        request.givenPromotion = request.givenPromotion ?? hasPromotion
         request.phone = request.phone ?? former.phone
         request.language = request.language ?? former.language
         var continued = self
@@ -139,6 +137,12 @@ public struct BookingContents: Sendable, Equatable {
 
     @usableFromInline
     func isInvalid(_ property: AnyKeyPath) -> Bool {
-        BookingRequest.fields.contains { $0.property as AnyKeyPath == property && invalid.contains($0.name) }
+        let stored: AnyKeyPath =
+            switch property {
+            case \BookingRequest.hasPet: \BookingRequest.givenPet
+            case \BookingRequest.hasPromotion: \BookingRequest.givenPromotion
+            default: property
+            }
+        return BookingRequest.fields.contains { $0.property as AnyKeyPath == stored && invalid.contains($0.name) }
     }
 }

@@ -19,8 +19,7 @@ public struct SeatHold: TableMessage {
             self.seats = seats
         }
 
-        /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-        public static let fields = [
+        package static let fields = [
             MessageField("flight_id", required: \Self.flightID, Rules.flightID),
             MessageField("seats", required: \Self.seats, .integer(1...50)),
         ]
@@ -38,6 +37,8 @@ public struct SeatHold: TableMessage {
     public var flights: [Leg] = []
     /// The duration of the hold in seconds, from 1 to the setting `HOLD_MAX_SECONDS`; nil means ``defaultSeconds``.
     public var seconds: Int?
+    /// The problems of the unknown fields. They refuse the hold, unless it is a duplicate.
+    package private(set) var problems: [Problem] = []
 
     /// Creates an empty hold. Set ``holdID`` and ``flights`` before you send it.
     public init() {}
@@ -49,8 +50,7 @@ public struct SeatHold: TableMessage {
         self.seconds = seconds
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("hold_id", required: \Self.holdID, Rules.requestID),
         MessageField("flights", list: \Self.flights, .objects(1...8, each: "with flight_id and seats")),
         MessageField("seconds", \Self.seconds, .integer(durations)),
@@ -58,12 +58,14 @@ public struct SeatHold: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if a flight is listed twice.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> SeatHold {
-        try readFields(body) { hold, fields in
-            let distinctIDs = Set(hold.flights.map { Array($0.flightID.utf8) })
-            guard distinctIDs.count < hold.flights.count else { return }
+    package static func read(_ body: [UInt8]) throws(CommandError) -> SeatHold {
+        var fields = try Fields.of(body, named: fieldNames)
+        var hold = SeatHold(&fields)
+        if fields.problems.isEmpty, Set(hold.flights.map { Array($0.flightID.utf8) }).count < hold.flights.count {
             fields.report("flights", "must name each flight only once", .notAllowed)
         }
+        hold.problems = try fields.unknownMembersOfValidMessage()
+        return hold
     }
 
     /// A stable hash that distinguishes a duplicate from a different hold with the same id. It does not depend on the
@@ -86,6 +88,5 @@ public struct SeatRelease: TableMessage {
     /// Creates a command that releases the hold with this id.
     public init(holdID: String) { self.holdID = holdID }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("hold_id", required: \Self.holdID, Rules.requestID)]
+    package static let fields = [MessageField("hold_id", required: \Self.holdID, Rules.requestID)]
 }

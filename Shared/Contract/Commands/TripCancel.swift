@@ -12,8 +12,7 @@ public struct TripCancel: TableMessage {
     /// Creates a command that cancels the bookings with these request ids.
     public init(requestIDs: [String]) { self.requestIDs = requestIDs }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs),
         MessageField("wait_for_request", \Self.waitForRequest, Rules.flag),
     ]

@@ -17,15 +17,14 @@ public struct TripChange: TableMessage {
         change = BookingChange(requestID: "", passengerName: passengerName, email: email, flightID: flightID)
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields =
+    package static let fields =
         [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
         + BookingChange.fields.filter { $0.name != "request_id" }.map { MessageField($0, in: \Self.change) }
         + [MessageField("wait_for_request", \Self.waitForRequest, Rules.flag)]
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if the change sets no field.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> TripChange {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> TripChange {
         try readFields(body) { trip, fields in trip.change.requireValue(&fields) }
     }
 }
@@ -52,12 +51,12 @@ extension TripChange {
         get { change.revision }
         set { change.revision = newValue }
     }
-    /// The new phone number, up to 32 characters; nil keeps the numbers. An unusable value is ignored.
+    /// The new phone number, up to 32 characters; nil keeps the numbers.
     public var phone: String? {
         get { change.phone }
         set { change.phone = newValue }
     }
-    /// The new language of the mails, `es` or `en`; nil keeps the languages. An unusable value is ignored.
+    /// The new language of the mails, as in ``BookingRequest/language``; nil keeps the languages.
     public var language: String? {
         get { change.language }
         set { change.language = newValue }

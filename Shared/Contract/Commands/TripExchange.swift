@@ -5,7 +5,8 @@ public struct TripExchange: Encodable, Sendable, Equatable {
     public struct Replacement: Encodable, Sendable, Equatable {
         /// The request id of the confirmed booking to cancel.
         public let replaces: String
-        /// The request for the new booking, which needs a new request id.
+        /// The request for the new booking, which needs a new request id. If it has no flight, phone number, language,
+        /// pet or promotion, it keeps that of the replaced booking.
         public let request: ReceivedRequest
 
         /// Pairs the request id of an existing booking with its replacement. The request is validated by
@@ -25,11 +26,6 @@ public struct TripExchange: Encodable, Sendable, Equatable {
             var container = encoder.container(keyedBy: FieldName.self)
             try container.encode(replaces, forKey: FieldName(stringValue: "replaces"))
         }
-
-        /// Returns the names of the object's members that have no effect.
-        static func ignoredNames(in object: JSON.Object) -> [String] {
-            BookingRequest.ignoredNames(in: object).filter { Spellings.folded($0) != Spellings.folded("replaces") }
-        }
     }
 
     /// The 1 to 50 replacements, in the order in which they take seats.
@@ -42,6 +38,9 @@ public struct TripExchange: Encodable, Sendable, Equatable {
 
     /// If false, an unknown booking is `not_found` at once. By default, the command waits for the booking's request.
     public var waitForRequest: Bool?
+
+    /// The problems of the unknown fields beside ``requests``. They refuse the exchange, unless it is a duplicate.
+    package private(set) var problems: [Problem] = []
 
     /// Creates an exchange at current prices. The request ids of the new requests are its idempotency key.
     public init(requests: [Replacement]) { self.requests = requests }
@@ -65,24 +64,27 @@ public struct TripExchange: Encodable, Sendable, Equatable {
     /// Parses a message body. A request with invalid fields stays in the exchange, so that booking-intake can reject
     /// all requests together.
     /// - Throws: ``CommandError`` if the list or an id is invalid, or if a booking is replaced twice.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> TripExchange {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> TripExchange {
         var fields = try Fields.of(body, named: fieldNames)
         let objects = fields.required("requests", .objects(BookingGroup.sizes, each: "like a booking.request"))
         var requests: [Replacement] = []
         for (index, object) in (objects ?? []).enumerated() {
-            var member = Fields(object, named: ["request_id", "replaces"])
+            var member = Fields(object, named: BookingRequest.fieldNames + ["replaces"])
             _ = member.required("request_id", Rules.requestID)
             if let replaces = member.required("replaces", Rules.requestID) {
                 if requests.contains(where: { $0.replaces == replaces }) {
                     member.report("replaces", "names the same booking as an earlier request", .notAllowed)
                 }
-                requests.append(Replacement(replaces: replaces, request: ReceivedRequest(object)))
+                let request = ReceivedRequest(object, besides: ["replaces"])
+                requests.append(Replacement(replaces: replaces, request: request))
             }
-            fields.report(member.problems, in: "requests[\(index)]")
+            try DryRun.refuse(in: object, unknown: member.unknown, prefix: "requests[\(index)].")
+            if !member.problems.isEmpty { fields.report(member.allProblems, in: "requests[\(index)]") }
         }
         var exchange = TripExchange(requests: requests, keepsFare: fields.optional("keep_fare", Rules.flag) ?? false)
         exchange.waitForRequest = fields.optional("wait_for_request", Rules.flag)
-        return try fields.result(exchange)
+        exchange.problems = try fields.unknownMembersOfValidMessage()
+        return exchange
     }
 }
 
@@ -95,19 +97,16 @@ public struct ExchangeAnswer: Codable, Sendable, Equatable {
     public let bookings: [GroupAnswer.Line]
     /// A list with this trip if the exchange has put a passenger's flights out of order; otherwise nil.
     public let brokenTrips: [BrokenTrip]?
-    /// The names of the fields of the exchange and its requests that had no effect; nil if there are none.
-    public let ignored: [String]?
 
-    package init(groupID: String?, bookings: [GroupAnswer.Line], brokenTrip: BrokenTrip?, ignored: [String]) {
+    package init(groupID: String?, bookings: [GroupAnswer.Line], brokenTrip: BrokenTrip?) {
         self.groupID = groupID
         self.bookings = bookings
         brokenTrips = brokenTrip.map { [$0] }
-        self.ignored = ignored.isEmpty ? nil : UnknownFields.listed(ignored)
     }
 
     private enum CodingKeys: String, CodingKey {
         case groupID = "group_id"
         case brokenTrips = "broken_trips"
-        case bookings, ignored
+        case bookings
     }
 }

@@ -1,23 +1,23 @@
 /// An edit that can be applied to the bodies of many dead letters. The steps run in this order: ``unpack``,
 /// ``program``, ``rename``, ``remove`` and ``set``. A step that is nil is skipped.
-public struct BodyChange: Sendable, Equatable {
+package struct BodyChange: Sendable, Equatable {
     /// Whether to remove the sender's envelopes and encodings; see ``Packaging``.
-    public var unpack: Bool?
+    package var unpack: Bool?
     /// A jq program that turns the old body into the new body.
-    public var program: String?
+    package var program: String?
     /// The new name of each field to rename, keyed by the current name.
-    public var rename: [String: String]?
+    package var rename: [String: String]?
     /// The names of the fields to remove.
-    public var remove: [String]?
+    package var remove: [String]?
     /// The new value of each field to set, keyed by name. A value is parsed as JSON if possible, and otherwise used as
     /// a string.
-    public var set: [String: String]?
+    package var set: [String: String]?
 
     /// Creates a change without steps.
-    public init() {}
+    package init() {}
 
     /// Whether the change has no steps.
-    public var isEmpty: Bool { unpack != true && program == nil && !changesFields }
+    package var isEmpty: Bool { unpack != true && program == nil && !changesFields }
 
     private var changesFields: Bool { rename?.isEmpty == false || remove?.isEmpty == false || set?.isEmpty == false }
 
@@ -26,7 +26,7 @@ public struct BodyChange: Sendable, Equatable {
     /// A value that looks like a number or a Boolean is set as a string if the field requires a string, as in
     /// `request_id=20260417`. `routingKey` selects the message type whose rules determine that.
     /// - Throws: ``Unreadable`` if the body is not a JSON object.
-    public func withFields(_ body: [UInt8], routingKey: String) throws(Unreadable) -> [UInt8] {
+    package func withFields(_ body: [UInt8], routingKey: String) throws(Unreadable) -> [UInt8] {
         guard changesFields else { return body }
         let set = set ?? [:]
         var draft = try JSON.Draft(body)

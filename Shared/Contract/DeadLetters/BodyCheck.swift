@@ -1,9 +1,9 @@
 /// Validates the body of a dead letter against the rules of its message type.
-public enum BodyCheck {
+package enum BodyCheck {
     /// Returns the problems of a body that is sent with this routing key; empty if the body is valid.
     ///
     /// A problem of the whole message has the field `body`. With an unknown routing key, any JSON object is valid.
-    public static func problems(of body: [UInt8], routingKey: String) -> [Problem] {
+    package static func problems(of body: [UInt8], routingKey: String) -> [Problem] {
         if let route = RouteTable.find(routingKey)?.route { return route.problems(body) }
         do {
             _ = try JSON.object(body)

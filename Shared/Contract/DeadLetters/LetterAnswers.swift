@@ -1,47 +1,47 @@
 /// The summary of a dead letter in a ``LetterPage``.
-public struct LetterLine: Codable, Sendable, Equatable {
+package struct LetterLine: Codable, Sendable, Equatable {
     /// The dead letter's permanent id, 16 hexadecimal digits. It does not change when the broker redelivers the letter.
-    public var id = ""
+    package var id = ""
     /// The queue in which the message failed.
-    public var queue = ""
+    package var queue = ""
     /// The cause of the failure as a code, such as `not_json_object`.
-    public var reason = ""
+    package var reason = ""
     /// The cause of the failure as text for people.
-    public var detail = ""
+    package var detail = ""
     /// The time at which the message was dead-lettered.
-    public var at = Timestamp.earliest
+    package var at = Timestamp.earliest
     /// The number of failed attempts to process the message.
-    public var attempts = 0
+    package var attempts = 0
     /// Whether the dead letter is open, being replayed, replayed or discarded.
-    public var status = LetterStatus.open
+    package var status = LetterStatus.open
     /// The id that all dead letters with the same kind of error share.
-    public var group = ""
+    package var group = ""
     /// The service that dead-lettered the message; nil if no Caramelo service did.
-    public var service: String?
+    package var service: String?
     /// The AMQP `message_id` of the message; nil if it has none.
-    public var messageID: String?
+    package var messageID: String?
     /// The sender's login, as verified by the broker; `nil` if the message had no `user_id`.
-    public var login: String?
+    package var login: String?
     /// The exchange to which the message was originally published.
-    public var exchange = ""
+    package var exchange = ""
     /// The routing key with which the message was originally published.
-    public var routingKey = ""
+    package var routingKey = ""
     /// The error of the first failed attempt; nil if it is unknown.
-    public var firstError: String?
+    package var firstError: String?
     /// The time of the first failed attempt, or the same as ``at`` if that time is unknown.
-    public var firstFailedAt = Timestamp.earliest
+    package var firstFailedAt = Timestamp.earliest
     /// The size of the message body in bytes.
-    public var size = 0
+    package var size = 0
     /// The body, if it was requested, is UTF-8 and fits into the reply.
-    public private(set) var body: String?
+    package private(set) var body: String?
     /// The body in base64, if it was requested, is not UTF-8 and fits into the reply.
-    public private(set) var bodyBase64: String?
+    package private(set) var bodyBase64: String?
 
     /// Creates a line with empty values, whose properties the caller then sets.
-    public init() {}
+    package init() {}
 
     /// The body, decoded from ``body`` or ``bodyBase64``; nil if the line has neither.
-    public var bytes: [UInt8]? {
+    package var bytes: [UInt8]? {
         get { [UInt8](text: body, base64: bodyBase64) }
         set { (body, bodyBase64) = newValue?.textOrBase64 ?? (nil, nil) }
     }
@@ -61,7 +61,7 @@ public struct LetterLine: Codable, Sendable, Equatable {
 extension [UInt8] {
     /// Decodes bytes that a message carries either as text or, if they are not UTF-8, in Base64. Fails if `text` is nil
     /// and `base64` is nil or invalid.
-    public init?(text: String?, base64: String?) {
+    package init?(text: String?, base64: String?) {
         guard let bytes = text.map({ Array($0.utf8) }) ?? base64.flatMap(Base64.decode) else { return nil }
         self = bytes
     }
@@ -74,16 +74,16 @@ extension [UInt8] {
 }
 
 /// The reply to `dead-letter.list`: one page of dead letters.
-public struct LetterPage: Codable, Sendable, Equatable {
+package struct LetterPage: Codable, Sendable, Equatable {
     /// The dead letters of this page, newest first.
-    public let letters: [LetterLine]
+    package let letters: [LetterLine]
     /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page.
-    public let next: Int?
+    package let next: Int?
     /// The number of dead letters on all pages; nil except on the first page of a query without `contains`.
-    public let total: Int?
+    package let total: Int?
 
     /// Creates a page. Pass nil as `next` for the last page.
-    public init(letters: [LetterLine], next: Int?, total: Int?) {
+    package init(letters: [LetterLine], next: Int?, total: Int?) {
         self.letters = letters
         self.next = next
         self.total = total
@@ -91,7 +91,7 @@ public struct LetterPage: Codable, Sendable, Equatable {
 }
 
 /// The state of a replay of dead letters.
-public enum ReplayState: String, Codable, Sendable, CaseIterable {
+package enum ReplayState: String, Codable, Sendable, CaseIterable {
     /// The replay is sending dead letters, or waiting for their results.
     case running
     /// The replay sends nothing until it is resumed, because an operator has paused it or messages have failed again.
@@ -101,42 +101,42 @@ public enum ReplayState: String, Codable, Sendable, CaseIterable {
 }
 
 /// The progress of a replay of dead letters.
-public struct ReplayReport: Codable, Sendable, Equatable {
+package struct ReplayReport: Codable, Sendable, Equatable {
     /// The replay's id, with which it can be paused and resumed.
-    public let replay: String
+    package let replay: String
     /// Whether the replay is running, stopped or finished.
-    public var state = ReplayState.running
+    package var state = ReplayState.running
     /// The reason why the replay is stopped; nil in the other states.
-    public var note: String?
+    package var note: String?
     /// The number of dead letters in the replay.
-    public var letters = 0
+    package var letters = 0
     /// The number of dead letters that were sent, or skipped because they were no longer open.
-    public var position = 0
+    package var position = 0
     /// The number of dead letters that were sent back to their queues.
-    public var sent = 0
+    package var sent = 0
     /// The number of sent messages that were processed successfully.
-    public var succeeded = 0
+    package var succeeded = 0
     /// The number of sent messages that failed again.
-    public var failed = 0
+    package var failed = 0
     /// The operator who started the replay.
-    public var by: String?
+    package var by: String?
     /// The reason that the operator gave for the replay; nil if there is none.
-    public var why: String?
+    package var why: String?
     /// The time at which the replay was started.
-    public let at: Timestamp
+    package let at: Timestamp
 
     /// Creates the report of a running replay, with zero counts.
-    public init(replay: String, at: Timestamp) {
+    package init(replay: String, at: Timestamp) {
         self.replay = replay
         self.at = at
     }
 }
 
 /// The reply to `dead-letter.replays`.
-public struct ReplayList: Codable, Sendable, Equatable {
+package struct ReplayList: Codable, Sendable, Equatable {
     /// Up to 50 replays, newest first.
-    public let replays: [ReplayReport]
+    package let replays: [ReplayReport]
 
     /// Creates a reply from replays that are already sorted and limited.
-    public init(replays: [ReplayReport]) { self.replays = replays }
+    package init(replays: [ReplayReport]) { self.replays = replays }
 }

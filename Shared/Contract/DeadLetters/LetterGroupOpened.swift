@@ -1,27 +1,27 @@
 /// The event `dead-letter.group.opened`, which reports a dead letter with a kind of error that no other unresolved dead
 /// letter has. Use it to alert operators.
-public struct LetterGroupOpened: Event {
+package struct LetterGroupOpened: Event {
     /// The event's name, `dead-letter.group.opened`.
-    public private(set) var event = RoutingKey.letterGroupOpened
+    package private(set) var event = RoutingKey.letterGroupOpened
     /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
-    public let eventID: String
+    package let eventID: String
     /// The time at which the message was dead-lettered.
-    public let occurredAt: Timestamp
+    package let occurredAt: Timestamp
     /// The id that all dead letters with this kind of error share.
-    public let group: String
+    package let group: String
     /// The id of the dead letter that has opened the group.
-    public let letter: String
+    package let letter: String
     /// The queue in which the message failed.
-    public let queue: String
+    package let queue: String
     /// The service that dead-lettered the message; nil if no Caramelo service did.
-    public let service: String?
+    package let service: String?
     /// The cause of the failure as a code, such as `not_json_object`.
-    public let reason: String
+    package let reason: String
     /// The text that the errors of the group have in common.
-    public let signature: String
+    package let signature: String
 
     /// Creates the event for the dead letter that has opened a group with this signature.
-    public init(_ letter: LetterLine, signature: String) {
+    package init(_ letter: LetterLine, signature: String) {
         eventID = "\(letter.group).\(letter.id).\(letter.at.milliseconds)"
         occurredAt = letter.at
         group = letter.group
@@ -33,7 +33,7 @@ public struct LetterGroupOpened: Event {
     }
 
     /// Always true, because the event has no numbers.
-    public var isInRange: Bool { true }
+    package var isInRange: Bool { true }
 
     private enum CodingKeys: String, CodingKey {
         case event

@@ -1,7 +1,15 @@
 extension LetterOperation {
-    /// Returns the names of the fields that the operation uses. A command whose list lacks `dry_run` refuses a
-    /// ``DryRun``.
-    func fieldNames(for question: LetterQuestion) -> [String] {
+    /// Parses and validates a message body. The fields of other operations are unknown fields.
+    func read(_ body: [UInt8]) throws(CommandError) -> LetterQuestion {
+        var fields = try Fields.of(body, named: LetterQuestion.fieldNames)
+        let question = LetterQuestion(&fields)
+        let problems = fields.problems + Fields(fields.object, named: fieldNames(for: question)).unknown
+        guard problems.isEmpty else { throw .invalid(problems) }
+        return question
+    }
+
+    /// Returns the names of the fields that the operation uses.
+    private func fieldNames(for question: LetterQuestion) -> [String] {
         let selection = ["ids", "queue", "reason", "service", "group", "since", "until", "contains", "status"]
         let author = ["by", "why"]
         let change = ["unpack", "jq", "rename", "remove", "set"]

@@ -1,5 +1,5 @@
 /// The queries and commands about dead letters.
-public enum LetterOperation: String, Sendable, CaseIterable {
+package enum LetterOperation: String, Sendable, CaseIterable {
     /// Lists the selected dead letters in pages, newest first. The reply is a ``LetterPage``.
     case list
     /// Groups the selected dead letters by their kind of error.
@@ -24,5 +24,5 @@ public enum LetterOperation: String, Sendable, CaseIterable {
     case undo
 
     /// The routing key of the operation, such as `dead-letter.list`.
-    public var routingKey: String { "dead-letter." + rawValue }
+    package var routingKey: String { "dead-letter." + rawValue }
 }

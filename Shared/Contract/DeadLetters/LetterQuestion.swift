@@ -1,7 +1,7 @@
-/// The request for any ``LetterOperation``. Each operation uses only some of the properties, and ignores the others.
-public struct LetterQuestion: TableMessage {
+/// The request for any ``LetterOperation``. Each operation uses only some of the properties, and refuses the others.
+package struct LetterQuestion: TableMessage {
     /// The strategy by which a replay sends dead letters.
-    public enum Pace: String, Encodable, Sendable, CaseIterable {
+    package enum Pace: String, Encodable, Sendable, CaseIterable {
         /// Sends batches of 1, 2, 5, 20, 100 and then 500 dead letters. Each batch starts after all earlier messages
         /// were processed successfully.
         case canary
@@ -10,63 +10,62 @@ public struct LetterQuestion: TableMessage {
     }
 
     /// The dead letters to which the operation applies.
-    public var selection = LetterSelection()
+    package var selection = LetterSelection()
     /// For `show`, `edit` and `undo`: the id of a single dead letter.
-    public var id: String?
+    package var id: String?
     /// For `list`, `export` and the `edit` of a selection: the `next` of the previous reply; nil to start.
-    public var after: Int?
+    package var after: Int?
     /// For `export`: the `skip` of the previous reply, which is the number of bytes that remain of a dead letter that
     /// was split between chunks.
-    public var skip: Int?
+    package var skip: Int?
     /// For `list`: the maximum number of dead letters on a page, 1 to 1,000; nil means 100.
-    public var limit: Int?
+    package var limit: Int?
     /// For `list`: whether to include the message bodies.
-    public var bodies: Bool?
+    package var bodies: Bool?
     /// The operator's name for the history, 1 to 100 characters. Commands require it.
-    public var by: String?
+    package var by: String?
     /// The reason for the action, 1 to 500 characters, for the history. `discard` requires it.
-    public var why: String?
+    package var why: String?
     /// For `discard`: whether to delete the dead letters and their history permanently. The selection must name them by
     /// id.
-    public var purge: Bool?
+    package var purge: Bool?
     /// For `undo`: the id of the discard or edit to revert.
-    public var action: String?
+    package var action: String?
     /// For `edit`: the new body as text.
     private var body: String?
     /// For `edit`: the new body in Base64, if it is not UTF-8.
     private var bodyBase64: String?
     /// For the `edit` of a selection: the transformation to apply to each body.
-    public var change = BodyChange()
+    package var change = BodyChange()
     /// For `edit`: whether to store a new body even if it is invalid.
-    public var anyway: Bool?
+    package var anyway: Bool?
     /// For `replay`: the sending strategy; nil means `canary`.
-    public var pace: Pace?
+    package var pace: Pace?
     /// For `replay`: the maximum number of dead letters per second, 1 to 100,000.
-    public var rate: Int?
+    package var rate: Int?
     /// For `replay`: the number of messages that may fail again without stopping the replay; nil means 0.
-    public var mostFailures: Int?
+    package var mostFailures: Int?
     /// For `replay` and the `edit` of a selection: whether only to report what would happen.
-    public var dryRun: Bool?
+    package var dryRun: Bool?
     /// For `pause`, `resume` and `replays`: the id of the replay.
-    public var replay: String?
+    package var replay: String?
 
     /// For the `edit` of one dead letter: the bytes of the new body.
-    public var newBody: [UInt8]? {
+    package var newBody: [UInt8]? {
         get { [UInt8](text: body, base64: bodyBase64) }
         set { (body, bodyBase64) = newValue?.textOrBase64 ?? (nil, nil) }
     }
 
     /// Creates a request with the default selection, which is all unresolved dead letters.
-    public init() {}
+    package init() {}
 
     /// Creates a request about the dead letter with this id.
-    public init(id: String) { self.id = id }
+    package init(id: String) { self.id = id }
 
     /// Creates a request about the dead letters that match a selection.
-    public init(_ selection: LetterSelection) { self.selection = selection }
+    package init(_ selection: LetterSelection) { self.selection = selection }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields: [MessageField<Self>] = [
+    package static let fields: [MessageField<Self>] = [
         MessageField("ids", \.selection.ids, Rules.letterIDs),
         MessageField("queue", \.selection.queue, Rules.name),
         MessageField("reason", \.selection.reason, Rules.name),

@@ -1,5 +1,5 @@
 /// The stage that a dead letter has reached in its handling by operators.
-public enum LetterStatus: String, Codable, Sendable, CaseIterable {
+package enum LetterStatus: String, Codable, Sendable, CaseIterable {
     /// The dead letter waits for an operator's decision.
     case open
     /// The message was sent back to its queue, and has no result yet.
@@ -10,14 +10,14 @@ public enum LetterStatus: String, Codable, Sendable, CaseIterable {
     case discarded
 
     /// Whether the dead letter was replayed or discarded, and so needs no further action.
-    public var isResolved: Bool { self == .replayed || self == .discarded }
+    package var isResolved: Bool { self == .replayed || self == .discarded }
 }
 
 /// A filter for dead letters, which the command line, the web page and the messages share. A dead letter must match
 /// every condition that is not nil.
-public struct LetterSelection: Sendable, Equatable {
+package struct LetterSelection: Sendable, Equatable {
     /// A filter for the ``LetterStatus`` of a dead letter.
-    public enum Status: String, Encodable, Sendable, CaseIterable {
+    package enum Status: String, Encodable, Sendable, CaseIterable {
         case open, replaying, replayed, discarded
         /// Selects the statuses `open` and `replaying`.
         case unresolved
@@ -25,42 +25,42 @@ public struct LetterSelection: Sendable, Equatable {
         case all
 
         /// Returns whether the filter selects dead letters with this status.
-        public func includes(_ status: LetterStatus) -> Bool {
+        package func includes(_ status: LetterStatus) -> Bool {
             self == .all || (self == .unresolved && !status.isResolved) || rawValue == status.rawValue
         }
     }
 
     /// Selects the dead letters with these ids, whatever their status unless ``status`` is set.
-    public var ids: [String]?
+    package var ids: [String]?
     /// Selects the messages that failed in this queue.
-    public var queue: String?
+    package var queue: String?
     /// Selects the dead letters with this reason code, such as `not_json_object`.
-    public var reason: String?
+    package var reason: String?
     /// Selects the messages that this service dead-lettered.
-    public var service: String?
+    package var service: String?
     /// Selects the dead letters of the group with this id.
-    public var group: String?
+    package var group: String?
     /// Selects the messages that were dead-lettered at or after this time.
-    public var since: Timestamp?
+    package var since: Timestamp?
     /// Selects the messages that were dead-lettered before this time.
-    public var until: Timestamp?
+    package var until: Timestamp?
     /// Selects the dead letters whose body, error or message id contains this text. The search is case-sensitive.
-    public var contains: String?
+    package var contains: String?
     /// Selects dead letters by status. For the meaning of nil, see ``effectiveStatus``.
-    public var status: Status?
+    package var status: Status?
 
     /// Creates a selection of all unresolved dead letters.
-    public init() {}
+    package init() {}
 
     /// Whether any condition is set. Commands that replay, edit or discard dead letters require a condition.
-    public var isNarrow: Bool { self != LetterSelection() }
+    package var isNarrow: Bool { self != LetterSelection() }
 
     /// The status filter that applies: ``status`` if it is set, else `all` with ``ids`` and `unresolved` without.
-    public var effectiveStatus: Status { status ?? (ids == nil ? .unresolved : .all) }
+    package var effectiveStatus: Status { status ?? (ids == nil ? .unresolved : .all) }
 
     /// The selection restricted to the dead letters that exist at present, so that a command affects only what its user
     /// has seen.
-    public var untilNow: LetterSelection {
+    package var untilNow: LetterSelection {
         var selection = self
         if ids == nil { selection.until = min(until ?? .latest, .now) }
         return selection

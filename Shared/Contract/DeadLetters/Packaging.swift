@@ -1,7 +1,7 @@
 /// An envelope or encoding that can keep a service from reading a message. It is detected from the body alone.
 ///
 /// Each raw value completes a sentence that begins with "the body".
-public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
+package enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     case gzip = "is compressed with gzip"
     case deflate = "is compressed with deflate"
     case utf16 = "is text in UTF-16"
@@ -16,18 +16,18 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     case names = "has names that are not in snake_case"
 
     /// The raw value, such as "is compressed with gzip".
-    public var description: String { rawValue }
+    package var description: String { rawValue }
 
     /// One layer of packaging, and the bytes inside it.
-    public struct Layer: Sendable {
+    package struct Layer: Sendable {
         /// The envelope or encoding of this layer.
-        public let kind: Packaging
+        package let kind: Packaging
         /// The body without this layer; nil if the layer is a compression, which this module cannot undo.
-        public let contents: [UInt8]?
+        package let contents: [UInt8]?
     }
 
     /// Returns the outermost packaging of a body; nil if none is detected.
-    public static func of(_ body: [UInt8]) -> Packaging? { layer(of: body)?.kind }
+    package static func of(_ body: [UInt8]) -> Packaging? { layer(of: body)?.kind }
 
     /// Describes the outermost packaging of a body; nil if none is detected, or if it is `ignoredKind`.
     static func describe(_ body: [UInt8], except ignoredKind: Packaging? = nil) -> String? {
@@ -46,7 +46,7 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     }
 
     /// Returns the outermost packaging of a body together with its contents; nil if none is detected.
-    public static func layer(of body: [UInt8]) -> Layer? {
+    package static func layer(of body: [UInt8]) -> Layer? {
         if body.starts(with: [0x1F, 0x8B]) { return Layer(kind: .gzip, contents: nil) }
         // An amqp-value section begins with a zero byte, and would be mistaken for UTF-16.
         if AMQPValueSection.matches(body) { return nil }

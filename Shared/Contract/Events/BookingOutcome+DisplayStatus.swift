@@ -5,14 +5,11 @@ extension BookingOutcome {
         case replaced = "exchanged"
     }
 
-    /// The reason of a cancellation by `trip.exchange`.
-    package static let exchangedReason = "exchanged"
-
     package var displayStatus: DisplayStatus {
         switch status {
         case .confirmed: .confirmed
         case .rejected: .rejected
-        case .cancelled: rawReason == Self.exchangedReason ? .replaced : .cancelled
+        case .cancelled: reason == .exchanged ? .replaced : .cancelled
         }
     }
 }

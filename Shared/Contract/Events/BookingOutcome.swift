@@ -7,29 +7,6 @@ public struct BookingOutcome: Event {
     /// The result of a request. A rejection is final, but a confirmed booking can be cancelled later.
     public enum Status: String, Codable, Sendable, CaseIterable { case confirmed, rejected, cancelled }
 
-    /// The reason for a rejection. The cases are in the order of the checks. Reasons that later releases add have no
-    /// case, so that a `switch` stays exhaustive: see ``BookingOutcome/rawReason``.
-    public enum Reason: String, Codable, Sendable, CaseIterable {
-        /// A field of the request is invalid; ``BookingOutcome/problems`` has the details.
-        case invalidRequest = "invalid_request"
-        /// The request was processed after its `expires_at`.
-        case expired
-        /// The destination is not registered.
-        case unknownDestination = "unknown_destination"
-        /// The flight is not scheduled.
-        case unknownFlight = "unknown_flight"
-        /// The flight was cancelled. This is also the reason of the cancellations that `flight.cancel` causes.
-        case flightCancelled = "flight_cancelled"
-        /// The flight has a different destination than the request.
-        case wrongDestination = "wrong_destination"
-        /// The flight has departed.
-        case flightDeparted = "flight_departed"
-        /// The flight has no free seat.
-        case flightFull = "flight_full"
-        /// Another request of the same group or exchange cannot be booked.
-        case group
-    }
-
     /// The event's name, such as `booking.confirmed`.
     public private(set) var event: String
     /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
@@ -42,14 +19,8 @@ public struct BookingOutcome: Event {
     public let requestID: String
     /// Whether the booking is confirmed, rejected or cancelled.
     public private(set) var status: Status
-    /// The `reason` field as it was received: why the request was rejected, or why the booking was cancelled without a
-    /// request to cancel it. Nil otherwise. Compare it with the constants of `RawReason` in CarameloClient.
-    public var rawReason: String?
-    /// The case for ``rawReason``; nil if that property is nil, or has a value without a case in this version.
-    public var reason: Reason? {
-        get { rawReason.flatMap(Reason.init) }
-        set { rawReason = newValue?.rawValue }
-    }
+    /// Why the request was rejected, or why the booking was cancelled without a request to cancel it; otherwise nil.
+    public var reason: Reason?
     /// The invalid fields of the request; nil unless the reason is `invalid_request`.
     public var problems: [Problem]?
     /// The passenger's name; nil if the field was invalid or has been erased.
@@ -106,8 +77,8 @@ public struct BookingOutcome: Event {
     public var movedFrom: BookingChanged.Before?
     /// The departure time when the seat was held, if the booking was confirmed with a different time; otherwise nil.
     public var heldDepartsAt: Timestamp?
-    /// The actual total price in minor units, which differs from the request's `expected_total`; nil unless the reason
-    /// is `price_changed`.
+    /// The actual total price in minor units, which differs from the request's `expected_total` or exceeds the held
+    /// price; nil unless the reason is `price_changed`.
     public var currentTotal: Int?
     /// The passenger's phone number. Only replies have it; in events it is always nil.
     public var phone: String?
@@ -123,7 +94,7 @@ public struct BookingOutcome: Event {
     package var trip: [TripMember]?
     /// True in the services' copy of an event that a `TripMail` announces. That copy has no address.
     package var isInTripMail: Bool?
-    /// Encodes the reason `flight_cancelled` in a form that earlier releases can read: see ``forServices``.
+    /// Stands for the reason `flight_cancelled` in the stored messages of releases up to 0.5.
     private var isFlightCancelled: Bool?
 
     /// Creates an outcome whose optional properties are all nil. ``event`` and ``eventID`` are derived from the status
@@ -179,15 +150,6 @@ public struct BookingOutcome: Event {
         return outcome
     }
 
-    /// The outcome in the form that services up to release 0.5 sent to each other. The reason `flight_cancelled`
-    /// becomes a flag, and the reason `group` is omitted. Decoding restores both.
-    public var forServices: BookingOutcome {
-        var outcome = self
-        if reason == .flightCancelled { outcome.isFlightCancelled = true }
-        if reason == .group || reason == .flightCancelled { outcome.reason = nil }
-        return outcome
-    }
-
     /// Whether the booking number, the amounts and the loyalty points are within their limits.
     public var isInRange: Bool {
         bookingNumber > 0 && bookingNumber.isPosition
@@ -205,7 +167,7 @@ public struct BookingOutcome: Event {
         requestID = try members[.requestID]
         status = try members[.status]
         // In `booking.changed`, the field `reason` belongs to `BookingChanged`, and has different values.
-        rawReason = event == RoutingKey.bookingChanged ? nil : try members[.rawReason]
+        reason = event == RoutingKey.bookingChanged ? nil : try members[.reason]
         problems = try members[.problems]
         passengerName = try members[.passengerName]
         passengerAge = try members[.passengerAge]
@@ -241,10 +203,10 @@ public struct BookingOutcome: Event {
         trip = try members[.trip]
         isInTripMail = try members[.isInTripMail]
         change = event == RoutingKey.bookingChanged ? nil : try members[.change]
-        // Restore the reasons that `forServices` has removed.
+        // The messages between the services of releases up to 0.5 omit these two reasons, and may still be queued.
         let isFlightCancelled: Bool? = try members[.isFlightCancelled]
         if isFlightCancelled == true { reason = .flightCancelled }
-        if rawReason == nil, status == .rejected, groupID != nil { reason = .group }
+        if reason == nil, status == .rejected, groupID != nil { reason = .group }
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -254,7 +216,7 @@ public struct BookingOutcome: Event {
         case bookingNumber = "booking_number"
         case requestID = "request_id"
         case status
-        case rawReason = "reason"
+        case reason
         case problems
         case passengerName = "passenger_name"
         case passengerAge = "passenger_age"

@@ -1,6 +1,6 @@
 /// A message that reports something that has happened. An event is published at least once, each time with the same id
 /// and the same bytes, so listeners must deduplicate by ``eventID``.
-public protocol Event: Codable, Sendable, Equatable {
+package protocol Event: Codable, Sendable, Equatable {
     /// The event's name, such as `booking.confirmed`, which is also its routing key and its AMQP `type`.
     var event: String { get }
     /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
@@ -15,7 +15,7 @@ extension JSON {
     /// Decodes the body of an event, and checks that its numbers are within their limits.
     /// - Throws: ``Unreadable`` if the body is not a JSON object, or if a field is missing, has the wrong type or is
     ///   out of range.
-    public static func decode<T: Event>(_ type: T.Type, from body: [UInt8]) throws(Unreadable) -> T {
+    package static func decode<T: Event>(_ type: T.Type, from body: [UInt8]) throws(Unreadable) -> T {
         let event = try decodeAny(type, from: body)
         guard event.isInRange else { throw Unreadable(.unexpectedFields, "a figure is out of range") }
         return event
@@ -26,17 +26,17 @@ extension JSON {
 ///
 /// After a restore or a failover of the database, ids have an additional suffix. Compare the ids that events carry
 /// instead of building the expected id.
-public enum EventID {
+package enum EventID {
     /// The kind of event. A request has at most one event of each kind.
-    public enum Kind: String, Sendable, CaseIterable {
+    package enum Kind: String, Sendable, CaseIterable {
         case accepted, priced, confirmed, rejected, cancelled, candy, loyalty, customer, recorded
     }
 
     /// Returns the id `REQUEST_ID.KIND`, which has at most 74 ASCII characters.
-    public static func of(_ requestID: String, _ kind: Kind) -> String { requestID + ("." + kind.rawValue) }
+    package static func of(_ requestID: String, _ kind: Kind) -> String { requestID + ("." + kind.rawValue) }
 
     /// Returns the id `REQUEST_ID.changed.NUMBER` of one of a booking's changes.
-    public static func of(_ requestID: String, change: Int) -> String { "\(requestID).changed.\(change)" }
+    package static func of(_ requestID: String, change: Int) -> String { "\(requestID).changed.\(change)" }
 }
 
 /// The event `candy.accounted`, which reports the candies that a child receives with a confirmed booking.

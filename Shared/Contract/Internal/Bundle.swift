@@ -2,22 +2,22 @@
 ///
 /// A quorum queue writes, replicates and delivers each message separately, which is most of the work for a booking. The
 /// events of a batch therefore travel to the next service together.
-public enum Bundle {
+package enum Bundle {
     /// One event of a bundle, with the AMQP properties that it would have as a separate message.
-    public struct Part: Sendable, Equatable {
+    package struct Part: Sendable, Equatable {
         /// The event's id, which would be its `message_id`.
-        public let messageID: String?
+        package let messageID: String?
         /// The `correlation_id` of the message that caused the event.
-        public let correlationID: String?
+        package let correlationID: String?
         /// The W3C `traceparent` header of the event.
-        public let traceparent: String?
+        package let traceparent: String?
         /// The W3C `tracestate` header of the event.
-        public let tracestate: String?
+        package let tracestate: String?
         /// The event as a JSON object in UTF-8.
-        public let body: [UInt8]
+        package let body: [UInt8]
 
         /// Creates a part from an event's body and the properties of its message.
-        public init(
+        package init(
             messageID: String?, correlationID: String?, traceparent: String?, tracestate: String?, body: [UInt8]
         ) {
             self.messageID = messageID
@@ -30,7 +30,7 @@ public enum Bundle {
 
     /// The maximum number of events in a bundle. Larger bundles would save almost nothing, and an event that crashes
     /// its consumer or is redelivered affects its whole bundle.
-    public static let mostParts = 32
+    package static let mostParts = 32
 
     private enum Name {
         static let parts = "events"
@@ -42,7 +42,7 @@ public enum Bundle {
     }
 
     /// Packs `parts`, in order, into as many bodies as needed. Each has at most ``Contract/maximumBodySize`` bytes.
-    public static func encode(_ parts: [Part]) -> [[UInt8]] {
+    package static func encode(_ parts: [Part]) -> [[UInt8]] {
         var bodies: [[UInt8]] = []
         var buffer = JSONBuffer()
         var count = 0
@@ -85,7 +85,7 @@ public enum Bundle {
     }
 
     /// Returns the events in a message body; nil if the body is not a bundle.
-    public static func parts(of body: [UInt8]) -> [Part]? {
+    package static func parts(of body: [UInt8]) -> [Part]? {
         var scanner = JSONScanner(body)
         guard let events = try? scanner.objects(in: Name.parts) else { return nil }
         var parts: [Part] = []

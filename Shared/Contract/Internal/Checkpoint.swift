@@ -3,33 +3,33 @@
 ///
 /// Prices and times are summed modulo ``divisor``. That keeps the sums exact in Lua, whose numbers are doubles, and
 /// still detects different bookings with the same booking numbers.
-public struct SettledChunk: Codable, Sendable, Equatable {
+package struct SettledChunk: Codable, Sendable, Equatable {
     /// The number of booking numbers in a chunk. Chunk `n` begins at the booking number `n * size`.
-    public static let size = 32_768
+    package static let size = 32_768
     /// The modulus that is applied to each price and time before they are summed.
-    public static let divisor = 4_294_967_296
+    package static let divisor = 4_294_967_296
 
     /// The index of the chunk, from 0.
-    public let chunk: Int
+    package let chunk: Int
     /// The number of confirmed bookings, including those that were cancelled later.
-    public let confirmed: Int
+    package let confirmed: Int
     /// The number of rejected requests.
-    public let rejected: Int
+    package let rejected: Int
     /// The number of cancelled bookings.
-    public let cancelled: Int
+    package let cancelled: Int
     /// The sum of the total prices, each modulo ``divisor``.
-    public let prices: Int
+    package let prices: Int
     /// The sum of the times of outcomes and cancellations in milliseconds since 1970, each modulo ``divisor``.
-    public let times: Int
+    package let times: Int
     /// The time of the latest outcome or cancellation; nil if there is none, or if it is unknown.
-    public let changedAt: Timestamp?
+    package let changedAt: Timestamp?
     /// The number of confirmed, uncancelled bookings for each passenger age. The index is the age.
-    public let ages: [Int]
+    package let ages: [Int]
     /// The earliest confirmation among the bookings in ``ages``; nil if there is none.
-    public let confirmedFrom: Timestamp?
+    package let confirmedFrom: Timestamp?
 
     /// Creates a chunk from its counts and checksums. The values are not validated.
-    public init(
+    package init(
         chunk: Int, confirmed: Int, rejected: Int, cancelled: Int, prices: Int, times: Int, changedAt: Timestamp? = nil,
         ages: [Int] = [], confirmedFrom: Timestamp? = nil
     ) {
@@ -45,10 +45,10 @@ public struct SettledChunk: Codable, Sendable, Equatable {
     }
 
     /// Returns the number of passengers in ``ages`` who are younger than `age`.
-    public func passengers(youngerThan age: Int) -> Int { ages.prefix(age).reduce(0, +) }
+    package func passengers(youngerThan age: Int) -> Int { ages.prefix(age).reduce(0, +) }
 
     /// Returns whether both chunks have the same index, counts and checksums. Ages and timestamps are not compared.
-    public func agrees(with other: SettledChunk) -> Bool {
+    package func agrees(with other: SettledChunk) -> Bool {
         chunk == other.chunk && confirmed == other.confirmed && rejected == other.rejected
             && cancelled == other.cancelled && prices == other.prices && times == other.times
     }
@@ -68,19 +68,19 @@ public struct SettledChunk: Codable, Sendable, Equatable {
 
 /// The message `figures.settled`, with which booking-intake reports its stored outcomes every few seconds for
 /// reconciliation. stats receives it directly, and again from candy-accounting as `figures.checkpoint`.
-public struct FiguresCheckpoint: Codable, Sendable, Equatable {
+package struct FiguresCheckpoint: Codable, Sendable, Equatable {
     /// The sequence number, which increases by one with each checkpoint.
-    public let checkpoint: Int
+    package let checkpoint: Int
     /// The database's time before the bookings were counted.
-    public let madeAt: Timestamp
+    package let madeAt: Timestamp
     /// The highest booking number, or 0 if there are no bookings.
-    public let lastBooking: Int
+    package let lastBooking: Int
     /// The number of events that waited for stats or for candy-accounting, whichever is greater.
-    public let eventsWaiting: Int
+    package let eventsWaiting: Int
     /// The newest chunk unless it has just changed, and sometimes an older chunk.
-    public let chunks: [SettledChunk]
+    package let chunks: [SettledChunk]
     /// The age below which passengers get candies; nil until candy-accounting has forwarded the checkpoint.
-    public var candyMaxAge: Int?
+    package var candyMaxAge: Int?
     /// The latest ranges of skipped booking numbers. If the statistics include a booking in such a range, PostgreSQL
     /// has lost that booking.
     package var gaps: [NumberGap]?
@@ -92,7 +92,7 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
     package var recent: RecentOutcomes?
 
     /// Creates a checkpoint without an age limit for candies.
-    public init(
+    package init(
         checkpoint: Int, madeAt: Timestamp, lastBooking: Int, eventsWaiting: Int, chunks: [SettledChunk]
     ) {
         self.checkpoint = checkpoint
@@ -136,31 +136,30 @@ package struct RecentOutcomes: Codable, Sendable, Equatable {
 }
 
 /// The query `query.settled`, with which `stats verify` fetches one ``SettledChunk`` from booking-intake.
-public struct SettledQuery: TableMessage, Decodable {
+package struct SettledQuery: TableMessage, Decodable {
     /// The index of the chunk, from 0.
-    public var chunk = 0
+    package var chunk = 0
 
     /// Creates a query for the first chunk.
-    public init() {}
+    package init() {}
 
     /// Creates a query for the chunk with this index.
-    public init(chunk: Int) { self.chunk = chunk }
+    package init(chunk: Int) { self.chunk = chunk }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("chunk", required: \Self.chunk, Rules.chunk)]
+    package static let fields = [MessageField("chunk", required: \Self.chunk, Rules.chunk)]
 }
 
 /// The reply to `query.settled`.
-public struct SettledAnswer: Codable, Sendable, Equatable {
+package struct SettledAnswer: Codable, Sendable, Equatable {
     /// The highest booking number, or 0 if there are no bookings.
-    public let lastBooking: Int
+    package let lastBooking: Int
     /// The current counts and checksums of the requested chunk.
-    public let settled: SettledChunk
+    package let settled: SettledChunk
     /// The index of the next chunk that has bookings; nil if there is none, and in the replies of releases up to 0.3.
     package var nextChunk: Int?
 
     /// Creates a reply that does not name the next chunk.
-    public init(lastBooking: Int, settled: SettledChunk) {
+    package init(lastBooking: Int, settled: SettledChunk) {
         self.lastBooking = lastBooking
         self.settled = settled
     }

@@ -4,12 +4,12 @@
 /// commas, and refuses deep nesting even in fields that nobody reads. Second, validation must distinguish `9` from
 /// `true`, and report every invalid field in one pass. Third, JSON is most of the work for a message, and this coder
 /// needs a third of the time.
-public enum JSON {
+package enum JSON {
     /// Encodes a value as UTF-8. The same value produces the same bytes in every process.
     ///
     /// Members appear in the order in which their type encodes them, and a dictionary is sorted by key. The output has
     /// no white space, and escapes only what JSON requires. The method traps if the value's `encode(to:)` throws.
-    public static func encode<T: Encodable>(_ value: T) -> [UInt8] {
+    package static func encode<T: Encodable>(_ value: T) -> [UInt8] {
         let writer = JSONWriter()
         do {
             try writer.write(value)
@@ -24,7 +24,7 @@ public enum JSON {
     /// wins. `limit` is the maximum size of the body in bytes.
     /// - Throws: ``Unreadable`` if the body is too large or is not a JSON object, or if a field is missing or has the
     ///   wrong type.
-    public static func decode<T: Decodable>(
+    package static func decode<T: Decodable>(
         _ type: T.Type, from body: [UInt8], limit: Int = Contract.maximumBodySize
     ) throws(Unreadable) -> T {
         try decodeAny(type, from: body, limit: limit)
@@ -49,7 +49,7 @@ public enum JSON {
     /// Parses a body that is one JSON object in UTF-8. Surrounding white space and a byte order mark are ignored.
     /// `limit` is the maximum size of the body in bytes.
     /// - Throws: ``Unreadable`` for any other body. The error names the ``Packaging`` if one is detected.
-    public static func object(
+    package static func object(
         _ body: [UInt8], limit: Int = Contract.maximumBodySize
     ) throws(Unreadable) -> Object {
         guard body.count <= limit else {
@@ -77,7 +77,7 @@ public enum JSON {
     }
 
     /// Returns the length of the UTF-8 byte order mark at the start of `body`: 3, or 0 if there is none.
-    public static func lengthOfMark(_ body: [UInt8]) -> Int {
+    package static func lengthOfMark(_ body: [UInt8]) -> Int {
         body.count >= 3 && body[0] == 0xEF && body[1] == 0xBB && body[2] == 0xBF ? 3 : 0
     }
 }

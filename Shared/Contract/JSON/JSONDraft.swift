@@ -1,6 +1,6 @@
 extension JSON {
     /// An editable JSON object. Members that are not edited keep their original bytes and their position.
-    public struct Draft {
+    package struct Draft {
         private struct Member {
             /// The decoded name; nil if the name is not valid Unicode, as with half of a surrogate pair.
             let name: String?
@@ -11,7 +11,7 @@ extension JSON {
 
         /// Creates a draft of a JSON object of any size.
         /// - Throws: ``Unreadable`` if the body is not a JSON object.
-        public init(_ body: [UInt8]) throws(Unreadable) {
+        package init(_ body: [UInt8]) throws(Unreadable) {
             let object = try JSON.object(body, limit: .max)
             func spelling(_ token: Token) -> ArraySlice<UInt8> {
                 let quote = token.kind == .string || token.kind == .escapedString ? 1 : 0
@@ -25,7 +25,7 @@ extension JSON {
         }
 
         /// The edited object as UTF-8, without white space between its members.
-        public var body: [UInt8] {
+        package var body: [UInt8] {
             var body = [UInt8(ascii: "{")]
             for member in members {
                 if body.count > 1 { body.append(UInt8(ascii: ",")) }
@@ -38,17 +38,17 @@ extension JSON {
 
         /// Replaces the value of a member, or appends the member. `json` must be a valid JSON value, and is not
         /// checked.
-        public mutating func set(_ name: String, to json: [UInt8]) {
+        package mutating func set(_ name: String, to json: [UInt8]) {
             let index = members.firstIndex { $0.name == name } ?? members.endIndex
             remove(name)
             members.insert(Member(name: name, spelling: JSON.text(name)[...], value: json[...]), at: index)
         }
 
         /// Removes every member with this name.
-        public mutating func remove(_ name: String) { members.removeAll { $0.name == name } }
+        package mutating func remove(_ name: String) { members.removeAll { $0.name == name } }
 
         /// Renames a member, if it exists. It replaces a member that already has the new name.
-        public mutating func rename(_ name: String, to other: String) {
+        package mutating func rename(_ name: String, to other: String) {
             // If the name occurs twice, the last member wins.
             guard name != other, let value = members.last(where: { $0.name == name })?.value else { return }
             remove(other)
@@ -62,7 +62,7 @@ extension JSON {
     static func text(_ text: String) -> [UInt8] { Array(encode([text]).dropFirst().dropLast()) }
 
     /// Parses a text that is a single JSON value of any type; nil if the text is not valid JSON.
-    public static func value(_ text: String) -> Value? {
+    package static func value(_ text: String) -> Value? {
         let object = try? parse(Array(#"{"v":"#.utf8) + Array(text.utf8) + [UInt8(ascii: "}")])
         return object?.members.count == 1 ? object?["v"] : nil
     }
@@ -71,7 +71,7 @@ extension JSON {
 extension JSON {
     /// Pretty-prints a message body, with indentation for up to 40 levels. Numbers, strings and the order of members
     /// stay as they are. Returns nil if the body is not a JSON object, or is larger than a message may be.
-    public static func readable(_ body: [UInt8]) -> String? {
+    package static func readable(_ body: [UInt8]) -> String? {
         guard body.count <= Contract.maximumBodySize, (try? parse(body)) != nil else { return nil }
         var result: [UInt8] = []
         var depth = 0

@@ -19,7 +19,7 @@ extension JSON {
 
     /// A JSON object whose members are located, but decoded only on access. If a name occurs twice, the last member
     /// wins.
-    public struct Object: Sendable {
+    package struct Object: Sendable {
         let bytes: [UInt8]
         let members: [Member]
         private let hasEscapedNames: Bool
@@ -32,14 +32,14 @@ extension JSON {
 
         /// Returns the value of the member with this name; nil if there is no such member. A JSON `null` is returned as
         /// a value.
-        public subscript(name: String) -> Value? {
+        package subscript(name: String) -> Value? {
             var name = name
             let member = name.withUTF8 { hasEscapedNames ? last(unescapedAs: $0) : last(spelledAs: $0) }
             return member.map { Value(bytes: bytes, token: $0.value) }
         }
 
         /// The names of the members in the order of the text, including repeated names.
-        public var names: [String] { members.compactMap { Value(bytes: bytes, token: $0.name).string } }
+        package var names: [String] { members.compactMap { Value(bytes: bytes, token: $0.name).string } }
 
         /// Finds a member by comparing raw bytes. This runs for every field of every message, so it compares the
         /// lengths first.
@@ -60,7 +60,7 @@ extension JSON {
     }
 
     /// A JSON value of any type, which is decoded only on access.
-    public struct Value: Sendable {
+    package struct Value: Sendable {
         private let bytes: [UInt8]
         private let token: Token
 
@@ -72,16 +72,16 @@ extension JSON {
         var kind: Kind { token.kind }
 
         /// The value's bytes in the JSON text. For a string, they exclude the quotes and keep the escapes.
-        public var spelling: ArraySlice<UInt8> { bytes[token.start..<token.end] }
+        package var spelling: ArraySlice<UInt8> { bytes[token.start..<token.end] }
 
         /// Whether the value is an object or an array.
-        public var isContainer: Bool { kind == .object || kind == .array }
+        package var isContainer: Bool { kind == .object || kind == .array }
 
         /// Whether the value is the JSON literal `null`.
-        public var isNull: Bool { kind == .null }
+        package var isNull: Bool { kind == .null }
 
         /// The value of `true` or `false`; nil for any other value.
-        public var bool: Bool? {
+        package var bool: Bool? {
             switch kind {
             case .true: true
             case .false: false
@@ -91,7 +91,7 @@ extension JSON {
 
         /// The value of a string, with its escapes resolved; nil for any other value, and for a string with half of a
         /// surrogate pair.
-        public var string: String? {
+        package var string: String? {
             switch kind {
             case .string: String(decoding: spelling, as: UTF8.self)
             case .escapedString: unescape(spelling)
@@ -101,7 +101,7 @@ extension JSON {
 
         /// The value of a whole number in any notation (`9`, `9.0` or `0.9e1`); nil for any other value, and outside
         /// the range of `Int64`.
-        public var integer: Int64? {
+        package var integer: Int64? {
             guard kind == .number else { return nil }
             // This is the fast path for plain digits. Up to 18 digits cannot overflow.
             guard token.length <= 18 else { return number?.integer }
@@ -117,14 +117,14 @@ extension JSON {
         var number: JSONNumber? { kind == .number ? JSONNumber(spelling) : nil }
 
         /// The members of an object; nil for any other value.
-        public var object: Object? {
+        package var object: Object? {
             guard kind == .object else { return nil }
             var scanner = JSONScanner(bytes, at: token.start)
             return try? scanner.object()
         }
 
         /// The elements of an array; nil for any other value.
-        public var array: [Value]? {
+        package var array: [Value]? {
             guard kind == .array else { return nil }
             var scanner = JSONScanner(bytes, at: token.start)
             return try? scanner.array().map { Value(bytes: bytes, token: $0) }
@@ -132,7 +132,7 @@ extension JSON {
 
         /// Returns the value with its contents down to `depth` levels, in one pass. Descending with ``object`` and
         /// ``array`` would scan the nested contents again on each level.
-        public func tree(depth: Int) -> Tree {
+        package func tree(depth: Int) -> Tree {
             var scanner = JSONScanner(bytes, at: token.start)
             guard isContainer, let tree = try? scanner.tree(depth: depth) else { return .value(self) }
             return tree
@@ -140,7 +140,7 @@ extension JSON {
     }
 
     /// A JSON value whose objects and arrays have been parsed down to a maximum depth.
-    public indirect enum Tree: Sendable {
+    package indirect enum Tree: Sendable {
         /// A string, number or literal, or an object or array below the maximum depth.
         case value(Value)
         /// The members of an object, in their order.

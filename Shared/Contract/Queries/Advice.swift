@@ -9,8 +9,7 @@ public struct AdviceQuery: TableMessage {
     /// Creates a query for the page at this cursor, or for the first page if `after` is nil.
     public init(after: String? = nil) { self.after = after }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("after", \Self.after, Rules.numericCursor)]
+    package static let fields = [MessageField("after", \Self.after, Rules.numericCursor)]
 }
 
 /// The reply to `query.advice`. No recommendation is applied automatically.

@@ -1,26 +1,26 @@
 /// The query `query.alike`, which finds stored bookings that resemble the rows of an import. `bookings import` sends
 /// it, so that a row that was corrected since the last import is not booked twice.
-public struct AlikeQuery: Codable, Sendable, Equatable {
+package struct AlikeQuery: Codable, Sendable, Equatable {
     /// The maximum number of rows in one query.
-    public static let mostRows = 100
+    package static let mostRows = 100
 
     /// The fields of an imported row that are compared with the stored bookings.
-    public struct Row: Codable, Sendable, Equatable {
+    package struct Row: Codable, Sendable, Equatable {
         /// The passenger's name, which may differ from a matching booking's name by typos or missing words.
-        public let passengerName: String
+        package let passengerName: String
         /// The passenger's age in years, which may differ from a matching booking's age by one year.
-        public let passengerAge: Int
+        package let passengerAge: Int
         /// The customer's e-mail address.
-        public let email: String
+        package let email: String
         /// The name of the row's destination.
-        public let destination: String
+        package let destination: String
         /// The id of the row's flight; nil if the row has none.
-        public let flightID: String?
+        package let flightID: String?
         /// For a backfill, the time at which another system confirmed the booking; nil for a new request.
-        public let confirmedAt: Timestamp?
+        package let confirmedAt: Timestamp?
 
         /// Creates a row from a request that is about to be booked, or backfilled if `confirmedAt` is set.
-        public init(_ request: BookingRequest, confirmedAt: Timestamp? = nil) {
+        package init(_ request: BookingRequest, confirmedAt: Timestamp? = nil) {
             passengerName = request.passengerName
             passengerAge = request.passengerAge
             email = request.email
@@ -42,7 +42,7 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
             request.destination = fields.required("destination", Rules.anyText) ?? ""
             request.flightID = fields.optional("flight_id", Rules.anyText)
             let confirmedAt = fields.optional("confirmed_at", Rules.time)
-            return fields.problems.isEmpty ? Row(request, confirmedAt: confirmedAt) : nil
+            return fields.allProblems.isEmpty ? Row(request, confirmedAt: confirmedAt) : nil
         }
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
@@ -57,7 +57,7 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
         /// Returns whether a booking with this name and age may be for the row's passenger. The comparison tolerates a
         /// misspelled or incomplete name, and an age that differs by one year. The caller compares the address and the
         /// destination.
-        public func mayBe(_ name: String, aged age: Int) -> Bool {
+        package func mayBe(_ name: String, aged age: Int) -> Bool {
             func words(_ text: String) -> [String] {
                 text.split(whereSeparator: \.isWhitespace).map { Text.folded(String($0)) }
             }
@@ -70,38 +70,39 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
     }
 
     /// The rows to look up, at most ``mostRows``.
-    public let rows: [Row]
+    package let rows: [Row]
 
     /// Creates a query for these rows. Split longer lists into queries of at most ``mostRows`` rows.
-    public init(_ rows: [Row]) { self.rows = rows }
+    package init(_ rows: [Row]) { self.rows = rows }
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a row is invalid, or if there are too many rows.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> AlikeQuery {
-        let values = (try? Fields.of(body, named: ["rows"]))?["rows"]?.array
+    package static func read(_ body: [UInt8]) throws(CommandError) -> AlikeQuery {
+        var fields = try Fields.of(body, named: ["rows"])
+        let values = fields["rows"]?.array
         let query = AlikeQuery(values?.compactMap { $0.object.flatMap(Row.read) } ?? [])
-        guard query.rows.count == values?.count, query.isInRange else {
-            throw .invalid([Problem(field: "rows", problem: "must be up to \(mostRows) rows", code: .malformed)])
+        if query.rows.count != values?.count || !query.isInRange {
+            fields.report("rows", "must be up to \(mostRows) rows", .malformed)
         }
-        return query
+        return try fields.result(query)
     }
 }
 
 /// The reply to `query.alike`: the stored bookings that resemble the rows.
-public struct AlikeAnswer: Codable, Sendable, Equatable {
+package struct AlikeAnswer: Codable, Sendable, Equatable {
     /// A stored booking that resembles a row.
-    public struct Booking: Codable, Sendable, Equatable {
+    package struct Booking: Codable, Sendable, Equatable {
         /// The index of the row in the query, from 0.
-        public let row: Int
+        package let row: Int
         /// The request id of the stored booking.
-        public let requestID: String
+        package let requestID: String
         /// The booking number of the stored booking.
-        public let bookingNumber: Int
+        package let bookingNumber: Int
         /// The passenger's name in the stored booking.
-        public let passengerName: String
+        package let passengerName: String
 
         /// Creates a match between the row at the index `row` and a stored booking.
-        public init(row: Int, requestID: String, bookingNumber: Int, passengerName: String) {
+        package init(row: Int, requestID: String, bookingNumber: Int, passengerName: String) {
             self.row = row
             self.requestID = requestID
             self.bookingNumber = bookingNumber
@@ -117,8 +118,8 @@ public struct AlikeAnswer: Codable, Sendable, Equatable {
     }
 
     /// The matches, sorted by row. A row can have several matches.
-    public let bookings: [Booking]
+    package let bookings: [Booking]
 
     /// Creates a reply from matches that are already sorted by row.
-    public init(bookings: [Booking]) { self.bookings = bookings }
+    package init(bookings: [Booking]) { self.bookings = bookings }
 }

@@ -23,8 +23,7 @@ public struct AskQuery: TableMessage {
         self.before = before
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("question", required: \Self.question, Rules.question),
         MessageField("language", \Self.language, Rules.language),
         MessageField("before", withDefault: \Self.before, Rules.questions),

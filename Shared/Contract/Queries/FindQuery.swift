@@ -16,8 +16,7 @@ public struct FindQuery: TableMessage {
         self.after = after
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("text", required: \Self.text, Rule.text(1...300)),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]

@@ -1,13 +1,19 @@
 /// A flight with its schedule, seats and price. It is the reply to `query.flight`, and an element of a ``FlightList``.
 public struct Flight: Codable, Sendable, Equatable {
-    /// The state of a flight. Statuses that later releases add have no case: see ``Flight/rawStatus``.
-    public enum Status: String, Codable, Sendable, CaseIterable {
+    /// The state of a flight.
+    public struct Status: Keyword {
+        /// The word as messages spell it.
+        public let rawValue: String
+
+        /// Creates the value for a word as messages spell it.
+        public init(rawValue: String) { self.rawValue = rawValue }
+
         /// The departure time is in the future.
-        case scheduled
+        public static let scheduled: Self = "scheduled"
         /// The departure time has passed.
-        case departed
+        public static let departed: Self = "departed"
         /// The flight was cancelled. It keeps this status after its departure time.
-        case cancelled
+        public static let cancelled: Self = "cancelled"
     }
 
     /// The id by which requests and holds name the flight.
@@ -20,10 +26,8 @@ public struct Flight: Codable, Sendable, Equatable {
     public let seats: Int
     /// The number of seats that confirmed and pending bookings have taken.
     public let seatsTaken: Int
-    /// The `status` field as it was received; nil in the replies of releases up to 0.3.
-    public private(set) var rawStatus: String?
-    /// The case for ``rawStatus``; nil if that property is nil, or has a value without a case in this version.
-    public var status: Status? { rawStatus.flatMap(Status.init) }
+    /// The flight's state; nil in the replies of releases up to 0.3.
+    public private(set) var status: Status?
     /// The place of departure in Unicode NFC; nil if the flight has no origin.
     public var origin: String?
     /// The arrival time; nil if the flight has none.
@@ -49,10 +53,7 @@ public struct Flight: Codable, Sendable, Equatable {
     package var hasOwnFare: Bool { baseFare != nil || tax != nil }
 
     /// The values that `flight.schedule` can change.
-    package var terms: SaleTerms {
-        FlightSchedule(flightID: flightID, destination: destination, departsAt: departsAt, seats: seats)
-            .terms(after: self)
-    }
+    package var terms: SaleTerms { FlightSchedule(flightID: flightID).terms(after: self) }
 
     /// Creates a flight with a status. The other optional properties are nil.
     public init(
@@ -60,7 +61,7 @@ public struct Flight: Codable, Sendable, Equatable {
     ) {
         self.init(
             flightID: flightID, destination: destination, departsAt: departsAt, seats: seats, seatsTaken: seatsTaken)
-        rawStatus = status.rawValue
+        self.status = status
     }
 
     /// Creates a flight in which the status and all other optional properties are nil.
@@ -78,7 +79,7 @@ public struct Flight: Codable, Sendable, Equatable {
         case departsAt = "departs_at"
         case seats
         case seatsTaken = "seats_taken"
-        case rawStatus = "status"
+        case status
         case origin
         case arrivesAt = "arrives_at"
         case baseFare = "base_fare"

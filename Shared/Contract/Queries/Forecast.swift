@@ -17,8 +17,7 @@ public struct ForecastQuery: TableMessage {
         self.after = after
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("days", withDefault: \Self.days, Rules.forecastDays),
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField("after", \Self.after, Rules.numericCursor),

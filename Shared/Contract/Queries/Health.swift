@@ -28,6 +28,14 @@ package struct HealthQuery: TableMessage {
     package init() {}
 
     package static let fields = [MessageField("omit_queues", \Self.omitsQueues, Rules.flag)]
+
+    /// Ignores unknown fields, because the services of two releases ask each other during an upgrade.
+    package static func read(_ body: [UInt8]) throws(CommandError) -> HealthQuery {
+        var fields = try Fields.of(body, named: fieldNames)
+        let query = HealthQuery(&fields)
+        guard fields.problems.isEmpty else { throw .invalid(fields.problems) }
+        return query
+    }
 }
 
 /// The reply to `query.health.SERVICE`, from one replica.

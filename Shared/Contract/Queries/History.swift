@@ -14,8 +14,7 @@ public struct HistoryQuery: TableMessage {
         self.after = after
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
@@ -47,11 +46,32 @@ public struct BookingHistory: Codable, Sendable, Equatable {
 
 /// An entry in a booking's history, such as its confirmation, a change or a mail.
 public struct HistoryStep: Codable, Sendable, Equatable {
-    /// The kind of a step. Kinds that later releases add have no case: see ``HistoryStep/rawStep``.
-    public enum Kind: String, Sendable, CaseIterable {
-        case requested, confirmed, rejected, changed, cancelled, commented, mailed, erased
+    /// The kind of a step.
+    public struct Kind: Keyword {
+        /// The word as messages spell it.
+        public let rawValue: String
+
+        /// Creates the value for a word as messages spell it.
+        public init(rawValue: String) { self.rawValue = rawValue }
+
+        /// The request was stored.
+        public static let requested: Self = "requested"
+        /// The booking was confirmed.
+        public static let confirmed: Self = "confirmed"
+        /// The request was rejected.
+        public static let rejected: Self = "rejected"
+        /// The passenger's details, the flight or its departure changed.
+        public static let changed: Self = "changed"
+        /// The booking was cancelled or replaced.
+        public static let cancelled: Self = "cancelled"
+        /// The passenger wrote a comment.
+        public static let commented: Self = "commented"
+        /// A mail was sent.
+        public static let mailed: Self = "mailed"
         /// A mail was not sent; ``HistoryStep/reason`` has the cause.
-        case mailFailed = "mail_failed"
+        public static let mailFailed: Self = "mail_failed"
+        /// The personal data was erased.
+        public static let erased: Self = "erased"
     }
 
     /// The changeable fields of a booking, such as its name, e-mail address and flight.
@@ -59,10 +79,8 @@ public struct HistoryStep: Codable, Sendable, Equatable {
 
     /// The time at which the step happened.
     public let at: Timestamp
-    /// The `step` field as it was received, which may name a kind that this version does not know.
-    public let rawStep: String
-    /// The kind of the step; nil if this version does not know ``rawStep``.
-    public var step: Kind? { Kind(rawValue: rawStep) }
+    /// The kind of the step.
+    public let step: Kind
     /// The sender that caused the step; nil if it is unknown. A publisher sees only its own name.
     public var by: String?
     /// A code with the reason for an outcome, a change or a failed mail, or `recorded` for a backfilled booking.
@@ -77,11 +95,10 @@ public struct HistoryStep: Codable, Sendable, Equatable {
     /// Creates a step of this kind. The optional properties are nil.
     public init(_ step: Kind, at time: Timestamp) {
         at = time
-        rawStep = step.rawValue
+        self.step = step
     }
 
     private enum CodingKeys: String, CodingKey {
-        case at, by, reason, before, after, mail
-        case rawStep = "step"
+        case at, by, reason, before, after, mail, step
     }
 }

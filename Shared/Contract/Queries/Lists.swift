@@ -29,8 +29,7 @@ public struct BookingsQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField(from: \Self.from, to: \.to),
         MessageField("status", \Self.status, .oneOf()),
@@ -117,8 +116,7 @@ public struct FlightsQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
         MessageField("after", \Self.after, FlightCursor.rule),
@@ -163,8 +161,7 @@ public struct DestinationsQuery: TableMessage {
         return query
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("after", \Self.after, Rules.textCursor),
         MessageField("include_tests", \Self.includesTests, Rules.flag),
     ]
@@ -196,12 +193,12 @@ public struct DestinationList: Codable, Sendable, Equatable {
 }
 
 /// Limits the pages of lists, so that each reply fits into a message.
-public enum Page {
+package enum Page {
     /// The maximum size of a page's encoded lines, in bytes. It leaves 16 KiB for the rest of the reply.
-    public static let size = 48 << 10
+    package static let size = 48 << 10
 
     /// Returns how many of the first lines fit into `limit` bytes of JSON. The first line counts even if it is larger.
-    public static func count<Line: Encodable>(of lines: some Sequence<Line>, size limit: Int = size) -> Int {
+    package static func count<Line: Encodable>(of lines: some Sequence<Line>, size limit: Int = size) -> Int {
         var count = 0
         var size = 0
         for line in lines {

@@ -17,8 +17,7 @@ public struct BookingQuery: TableMessage {
     /// Creates a query for the booking with this request id.
     public init(requestID: String) { self.requestID = requestID }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("with_trip", \Self.withTrip, Rules.flag),
         MessageField("trip_at", \Self.tripAt, Rules.time),
@@ -38,8 +37,7 @@ public struct DestinationQuery: TableMessage {
     /// Creates a query for the destination with this name.
     public init(destination: String) { self.destination = destination }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("destination", required: \Self.destination, Rules.destination)]
+    package static let fields = [MessageField("destination", required: \Self.destination, Rules.destination)]
 }
 
 /// The query `query.flight`, which fetches a flight with its price and free seats. The reply is a ``Flight``, or the
@@ -54,8 +52,7 @@ public struct FlightQuery: TableMessage {
     /// Creates a query for the flight with this id.
     public init(flightID: String) { self.flightID = flightID }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("flight_id", required: \Self.flightID, Rules.flightID)]
+    package static let fields = [MessageField("flight_id", required: \Self.flightID, Rules.flightID)]
 }
 
 /// The query `query.customer`, which fetches a customer's loyalty points and number of bookings. The reply is a
@@ -73,8 +70,7 @@ public struct CustomerQuery: TableMessage {
     /// The e-mail address in lower case, which is the form in which addresses are compared.
     public var customerKey: String { email.lowercased() }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [MessageField("email", required: \Self.email, Rules.email)]
+    package static let fields = [MessageField("email", required: \Self.email, Rules.email)]
 }
 
 /// The query `query.report`, which fetches the booking statistics. The reply is a ``Report``.
@@ -116,8 +112,7 @@ public struct ReportQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
         MessageField("by", \Self.by, .oneOf()),
@@ -126,7 +121,7 @@ public struct ReportQuery: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if `by` lacks the dates or would produce too many periods.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> ReportQuery {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> ReportQuery {
         try readFields(body) { query, fields in
             guard let by = query.by else { return }
             guard let days = query.days else { return fields.report("by", "needs from and to", .notAllowed) }

@@ -24,8 +24,7 @@ public struct QuoteRequest: TableMessage {
         self.flightID = flightID
     }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("destination", required: \Self.destination, Rules.destination),
         MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
         MessageField("has_promotion", withDefault: \Self.hasPromotion, Rules.flag),
@@ -34,14 +33,15 @@ public struct QuoteRequest: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if the destination is missing, or if a field other than `request_id` is invalid.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
         var fields = try Fields.of(body, named: BookingRequest.fieldNames)
         _ = BookingRequest(&fields)
-        let problems = fields.problems.filter { problem in
+        var problems = fields.problems.filter { problem in
             // Only the destination is required, and `request_id` is not validated at all.
             if problem.field == "destination" { return true }
             return problem.field != "request_id" && problem.code != .missing
         }
+        problems += fields.unknown
         guard problems.isEmpty else { throw .invalid(problems) }
         return QuoteRequest(&fields)
     }
@@ -68,14 +68,8 @@ public struct Quote: Codable, Sendable, Equatable {
     public package(set) var currency: String
     /// The flight id from the query; nil if the query had none.
     public let flightID: String?
-    /// The `reason` field as it was received: why a booking on the flight would be rejected at present. Nil if it would
-    /// be accepted.
-    public package(set) var rawReason: String?
-    /// Why a booking on the flight would be rejected at present. Nil means that the flight can be booked, so an unknown
-    /// ``rawReason`` maps to `invalidRequest`, which a quote never has otherwise.
-    public var reason: BookingOutcome.Reason? {
-        rawReason.map { BookingOutcome.Reason(rawValue: $0) ?? .invalidRequest }
-    }
+    /// Why a booking on the flight would be rejected at present; nil if it would be accepted.
+    public let reason: BookingOutcome.Reason?
 
     /// Creates a quote in the default currency. Set `reason` if the flight cannot be booked.
     public init(
@@ -90,7 +84,7 @@ public struct Quote: Codable, Sendable, Equatable {
         taxes = price.tax + price.petTax
         currency = Contract.currency
         self.flightID = flightID
-        rawReason = reason?.rawValue
+        self.reason = reason
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -103,30 +97,30 @@ public struct Quote: Codable, Sendable, Equatable {
         case taxes
         case currency
         case flightID = "flight_id"
-        case rawReason = "reason"
+        case reason
     }
 }
 
 /// The message `quote.fared`, with which booking-intake forwards a quote query to pricing, together with the
 /// destination's fare and taxes.
-public struct QuoteFared: Codable, Sendable, Equatable {
+package struct QuoteFared: Codable, Sendable, Equatable {
     /// The destination's name, normalised to Unicode NFC.
-    public let destination: String
+    package let destination: String
     /// Whether the price includes the pet tax.
-    public let hasPet: Bool
+    package let hasPet: Bool
     /// Whether the promotion's discount applies.
-    public let hasPromotion: Bool
+    package let hasPromotion: Bool
     /// The destination's fare before discount and taxes, in minor units.
-    public let baseFare: Int
+    package let baseFare: Int
     /// The destination's tax, in minor units.
-    public let tax: Int
+    package let tax: Int
     /// The destination's pet tax in minor units, even if ``hasPet`` is false.
-    public let petTax: Int
+    package let petTax: Int
     /// The ISO 4217 code of the amounts' currency; nil if a release up to 0.5 has sent the message.
-    public let currency: String?
+    package let currency: String?
 
     /// Combines a query with the current fare and taxes of its destination.
-    public init(_ request: QuoteRequest, _ fares: Destination) {
+    package init(_ request: QuoteRequest, _ fares: Destination) {
         destination = fares.destination
         hasPet = request.hasPet
         hasPromotion = request.hasPromotion
@@ -144,7 +138,7 @@ public struct QuoteFared: Codable, Sendable, Equatable {
     }
 
     /// The price that results from the amounts, the pet and the promotion.
-    public var price: Price {
+    package var price: Price {
         Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
     }
 

@@ -14,8 +14,7 @@ public struct ChangesQuery: TableMessage {
     /// Creates a query for the first page of a flight's changes.
     public init(flightID: String) { self.flightID = flightID }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.numericCursor),
@@ -23,7 +22,7 @@ public struct ChangesQuery: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or unless exactly one of `destination` and `flight_id` is set.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> ChangesQuery {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> ChangesQuery {
         try readFields(body) { query, fields in
             if (query.destination == nil) == (query.flightID == nil) {
                 fields.report("destination", "or flight_id is needed, and not both", .missing)

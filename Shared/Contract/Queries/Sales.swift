@@ -26,8 +26,7 @@ public struct SalesQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField(from: \Self.from, to: \.to),
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField("destination", \Self.destination, Rules.destination),
@@ -81,7 +80,7 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     /// In the sale of an exchange, the request id of the replaced booking; otherwise nil.
     public var replaces: String?
     /// In a refund, `exchanged` or `flight_cancelled`; nil for a requested cancellation, and in a sale.
-    public var reason: String?
+    public var reason: BookingOutcome.Reason?
     /// In the refund of an exchange, the request id of the new booking; otherwise nil.
     public var replacedBy: String?
     /// The sender that caused the sale or the cancellation, as in ``HistoryStep/by``. A publisher sees only its own

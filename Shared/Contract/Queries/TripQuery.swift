@@ -26,8 +26,7 @@ public struct TripQuery: TableMessage {
     /// Creates a query for the trip that contains the booking with this number.
     public init(bookingNumber: Int) { self.bookingNumber = bookingNumber }
 
-    /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
-    public static let fields = [
+    package static let fields = [
         MessageField("group_id", \Self.groupID, Rules.requestID),
         MessageField("request_id", \Self.requestID, Rules.requestID),
         MessageField("booking_number", \Self.bookingNumber, .integer(1...Contract.maxPosition)),
@@ -37,7 +36,7 @@ public struct TripQuery: TableMessage {
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or unless exactly one of the three ids is set.
-    public static func read(_ body: [UInt8]) throws(CommandError) -> TripQuery {
+    package static func read(_ body: [UInt8]) throws(CommandError) -> TripQuery {
         try readFields(body) { query, fields in
             let names = [
                 query.groupID.map { _ in "group_id" }, query.requestID.map { _ in "request_id" },

@@ -1,43 +1,45 @@
 /// The section of ``RouteTable`` for the commands that external programs send.
 package struct CommandRoutes: Sendable {
     package let bookingRequest = TypedRoute(
-        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .everybody,
-        problems: \.problems,
+        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.requests, senders: .everybody, details: nil), problems: \.problems,
         documentation: .init(
             title: "Booking request", summary: "Request a booking.",
             details: """
                 The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
                 is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
                 duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-                `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
+                `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
+                is answered even if it has unknown fields.
 
                 A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
-                `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
-                dead letter if it has no `reply_to`.
+                `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
+                outcome either.
 
                 A rejection reports the first of these reasons that applies:
 
                 | reason | the request |
                 |---|---|
-                | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+                | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
                 | `expired` | arrived after its `expires_at` |
                 | `unknown_destination` | names a destination that is not registered |
+                | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
                 | `unknown_flight` | names a flight that is not scheduled |
                 | `flight_cancelled` | names a flight that was cancelled |
                 | `wrong_destination` | names a flight to a different destination |
                 | `flight_departed` | names a flight that has departed |
                 | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
                 | `flight_full` | names a flight without a free seat |
-                | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
+                | `price_changed` | costs `current_total`, which is not its `expected_total`, or else exceeds its hold's price |
                 | `group` | belongs to a group in which another request cannot be booked |
                 """))
 
-    // A cancellation shares the queue of the request that it cancels, so that it cannot overtake the request.
     package let bookingCancel = TypedRoute(
-        .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.requests, from: .upstreamAndOperator,
+        .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.aftersales, formerly: QueueName.requests,
+        from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: "Other bookings get `not_found`. After departure, the reply is `flight_departed`."),
+            details: "Other bookings get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Cancellation", summary: "Cancel a booking.",
             details: """
@@ -46,6 +48,7 @@ package struct CommandRoutes: Sendable {
                 - Replaced by an exchange: the reply is `not_confirmed`, and names the new booking in `replaced_by`.
                 - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
                   statistics.
+                - Flown: the command is refused with `flight_departed`, unless it has `"force": true`.
                 - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.
                 - Already cancelled: the reply is `{"ok": true}`.
                 - Rejected: the command is refused with `not_confirmed`.
@@ -54,7 +57,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingGroup = TypedRoute(
-        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .everybody,
+        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.groups, senders: .everybody, details: nil), problems: \.problems,
         documentation: .init(
             title: "Group booking", summary: "Book several requests together: either all of them or none.",
             details: """
@@ -66,21 +70,22 @@ package struct CommandRoutes: Sendable {
 
                 Sending the same group again creates no further bookings, and returns the group's current state. The
                 group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
-                repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
-                becomes a dead letter.
+                repeated (`request_id_reused`) or is unusable (`invalid_request`), or if there is an unknown field
+                beside `requests`.
                 """))
 
     package let bookingGroupCancel = TypedRoute(
-        .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.groups, from: .upstreamAndOperator,
+        .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.aftersales, formerly: QueueName.groups,
+        from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: "Other groups get `not_found`. After departure, the reply is `flight_departed`."),
+            details: "Other groups get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Group cancellation", summary: "Cancel all bookings of a group.",
             details: """
                 A single transaction cancels each booking as `booking.cancel` would, including the replacements from
-                `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. The key without
-                a publisher's name also cancels flown bookings; `trip.cancel` never does.
+                `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. If any booking
+                has flown, the whole command is refused with `flight_departed`, unless it has `"force": true`.
                 """))
 
     package let bookingChange = TypedRoute(
@@ -101,14 +106,17 @@ package struct CommandRoutes: Sendable {
                 with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
                 its own fare and the new fare and tax exceed the booking's.
 
-                To change a field that affects the price, use `trip.exchange`. The reply lists such fields in `ignored`
-                if they differ from the booking's values. It has `broken_trips` if a new flight puts the passenger's
-                flights out of order. To change several bookings together, use `trip.change`.
+                To change a field that affects the price, use `trip.exchange`. `passenger_age`, `destination`, `has_pet`
+                and `has_promotion` are accepted here only if they equal the booking's values. The reply has
+                `broken_trips` if a new flight puts the passenger's flights out of order. To change several bookings
+                together, use `trip.change`.
 
-                `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
-                A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
-                packaging: it has no effect, and the reply is `{"ok": true, "repeated": true}`. If a refused change is
-                sent again with its `message_id`, it sets only the fields that no later change has set.
+                `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set,
+                and its reply lists the others in `ignored`. A field's stored revision with another value is refused
+                with `invalid_request`. A change with the same `message_id` and contents as an applied change is a
+                duplicate, regardless of its packaging: it has no effect, and the reply is `{"ok": true, "repeated":
+                true}`. If a refused change is sent again with its `message_id`, it sets only the fields that no later
+                change has set.
                 """))
 
     package let bookingComment = TypedRoute(
@@ -126,6 +134,7 @@ package struct CommandRoutes: Sendable {
 
     package let bookingRecord = TypedRoute(
         .command, RoutingKey.bookingRecord, { try BookingRecord.read($0) }, to: QueueName.records, from: [.operator],
+        problems: \.problems,
         documentation: .init(
             title: "Backfilled booking", summary: "Backfill a booking that another system has confirmed.",
             details: """
@@ -134,8 +143,7 @@ package struct CommandRoutes: Sendable {
                 `confirmed_at`. The customer counts as registered, but earns no loyalty points.
 
                 The booking takes no seat, nobody is notified, and the destination need not be registered.
-                `booking.cancel` only subtracts the booking from the statistics. An invalid command without `reply_to`
-                becomes a dead letter.
+                `booking.cancel` only subtracts the booking from the statistics.
                 """))
 
     package let destinationSet = TypedRoute(
@@ -143,15 +151,15 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Destination", summary: "Register or change a destination.",
             details: """
-                If `revision` is not greater than the stored revision, nothing changes, and the reply is `{"ok": true,
-                "superseded": true}`. Without `revision`, a redelivered older command can overwrite a newer command.
-                Every request that is accepted after the reply `{"ok": true}` uses the new fare and taxes.
+                A new destination needs `base_fare`, `tax` and `pet_tax`. For a registered destination, an omitted field
+                keeps its value. `time_zone` also applies to an origin of the same name. Every request that is accepted
+                after the reply `{"ok": true}` uses the new fare and taxes.
 
-                A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
-                revision with different values (`revision_reused`).
-
-                `time_zone` also applies to an origin of the same name. An omitted zone keeps its stored value. A name
-                that the system's time zone database does not have is listed in `ignored`.
+                A command with the `message_id` and contents of one that was applied in the last 30 days has no effect,
+                and the reply has `"repeated": true`. The reply has `"superseded": true`, and nothing changes, if
+                `revision` is not greater than the stored revision, or if a refused command is sent again after a later
+                command has set one of its fields. The stored revision with other values is refused with
+                `invalid_request`.
 
                 With the default `CURRENCY` and `SAMPLE_DESTINATIONS`, a new database contains San Andrés, Cartagena,
                 Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings to a destination whose name begins with
@@ -163,15 +171,15 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Flight", summary: "Register or change a flight.",
             details: """
-                An omitted `origin`, `arrives_at`, `base_fare`, `tax` or `sale_ends_at` keeps its stored value, and
-                `null` removes the value. An omitted `arrives_at` moves by as much as the departure, and so does an
-                omitted `sale_ends_at` that lies within the last day before the departure. The reply lists the groups
-                whose flights the new times put out of order, in `broken_trips`.
+                A new flight needs `destination`, `departs_at` and `seats`. For a registered flight, an omitted field
+                keeps its value, and only `remove` removes a value. An omitted `arrives_at` moves by as much as the
+                departure, and so does an omitted `sale_ends_at` that lies within the last day before the departure. The
+                reply lists the groups whose flights the new times put out of order, in `broken_trips`.
 
-                `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
-                uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
-                in these cases:
+                `message_id` and `revision` work as in `destination.set`. Every request that is accepted after the reply
+                `{"ok": true}` uses the new values. The command is refused in these cases:
 
+                - `invalid_request`: a field is `null` in place of a stored value, or a new flight lacks a field.
                 - `seats_below_taken`: the flight would have fewer seats than are taken or held.
                 - `unknown_destination`: the destination is not registered.
                 - `seats_taken`: the destination or the origin would be replaced or removed while seats are taken or
@@ -213,20 +221,27 @@ package struct CommandRoutes: Sendable {
                 the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
                 bookings or contain the address; an operator must decide what to do with them. With `preview` or
                 `dry_run`, the reply only reports what would happen.
+
+                For 30 days, a command that is sent again with its `message_id` erases nothing more.
                 """))
 
     package let seatsHold = TypedRoute(
         .command, RoutingKey.seatsHold, SeatHold.read, to: QueueName.holds, from: .upstreamAndOperator,
         named: .init(queue: QueueName.holds, senders: .everybody, details: "The hold belongs to that publisher."),
+        problems: \.problems,
         documentation: .init(
             title: "Seat hold", summary: "Hold seats and fares while a customer pays.",
             details: """
                 The seats are held on all of the flights or on none. A request of the same publisher with this `hold_id`
                 takes one held seat at the held amounts. Unused seats are free again at `expires_at`.
 
+                If the hold has expired, was released or is used up, a request needs a free seat. The request is
+                rejected with `price_changed` if it would cost more than the hold, unless its `expected_total` accepts
+                the new price. A hold is remembered for a day after its end; a request that names an unknown hold needs
+                `expected_total`.
+
                 A hold is refused with `unknown_flight`, `flight_cancelled`, `flight_departed`, `sale_closed` or
-                `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats. A
-                refused hold without `reply_to` becomes a dead letter.
+                `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats.
 
                 For at least a day, the same hold gets the same reply, even if the reply was a refusal, and holds
                 nothing more. A new attempt therefore needs a new `hold_id`. Other contents under a known `hold_id` are
@@ -244,12 +259,14 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingResend = TypedRoute(
-        .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.mails, from: [.operator],
+        .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.aftersales, formerly: QueueName.mails,
+        from: [.operator],
         documentation: .init(
             title: "Resend request", summary: "Send a booking's mail again.",
             details: """
                 The mail shows the current state of the booking and of its trip, and goes to the booking's current
-                address. The command also works for cancelled and rejected bookings. The reply `{"ok": true}` means that
-                the mail is queued; `query.history` shows whether it was sent.
+                address. The command also works for cancelled and rejected bookings, and waits for the outcome of a
+                pending booking. The reply `{"ok": true}` means that the mail is queued; `query.history` shows whether
+                it was sent. For 30 days, a command that is sent again with its `message_id` causes no further mail.
                 """))
 }

@@ -1,80 +1,80 @@
 /// The names of the services' queues. A name begins with the service that consumes the queue.
-public enum QueueName {
+package enum QueueName {
     /// The queue for `booking.request` and `booking.cancel`. They share a queue, so that a cancellation never overtakes
     /// its request.
-    public static let requests = "booking-intake.requests"
+    package static let requests = "booking-intake.requests"
     /// The queue in which booking-intake receives `booking.priced`.
-    public static let prices = "booking-intake.priced"
+    package static let prices = "booking-intake.priced"
     /// The queue for `booking.record`.
-    public static let records = "booking-intake.records"
+    package static let records = "booking-intake.records"
     /// The queue for `booking.group` and `booking.group_cancel`. They share a queue, so that a cancellation never
     /// overtakes its group.
-    public static let groups = "booking-intake.groups"
+    package static let groups = "booking-intake.groups"
     /// The queue for `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
-    public static let holds = "booking-intake.holds"
+    package static let holds = "booking-intake.holds"
     /// The queue for `destination.set` and `flight.schedule`.
-    public static let changes = "booking-intake.changes"
+    package static let changes = "booking-intake.changes"
     /// The queue for simple database queries, such as `query.booking`, and for `query.quote`, which needs the stored
     /// fare.
-    public static let intakeQueries = "booking-intake.queries"
+    package static let intakeQueries = "booking-intake.queries"
     /// The queue for `query.bookings` and `query.flights`.
-    public static let lists = "booking-intake.lists"
+    package static let lists = "booking-intake.lists"
     /// The queue for the commands about confirmed bookings and their flights, including the cancellations with a
     /// publisher name in the routing key.
-    public static let aftersales = "booking-intake.aftersales"
+    package static let aftersales = "booking-intake.aftersales"
     /// The queue for the queries about confirmed bookings and their flights, such as `query.trip`.
-    public static let aftersalesQueries = "booking-intake.aftersales-queries"
+    package static let aftersalesQueries = "booking-intake.aftersales-queries"
     /// The queue for `query.find`, `query.history`, `query.sales` and `query.revenue`.
-    public static let searches = "booking-intake.searches"
+    package static let searches = "booking-intake.searches"
     /// The queue for `booking.resend` and `mail.reported`.
-    public static let mails = "booking-intake.mails"
+    package static let mails = "booking-intake.mails"
     /// The queue for `event.refused`.
     package static let refusedEvents = "booking-intake.refused"
     /// The queue for `figures.replay`, which requests a rebuild of the statistics.
-    public static let replays = "booking-intake.replays"
+    package static let replays = "booking-intake.replays"
     /// The queue in which pricing receives `booking.accepted`.
-    public static let accepted = "pricing.accepted"
+    package static let accepted = "pricing.accepted"
     /// The queue for `quote.fared`.
-    public static let quotes = "pricing.quotes"
+    package static let quotes = "pricing.quotes"
     /// The queue in which candy-accounting receives confirmed, backfilled and replayed bookings.
-    public static let candies = "candy-accounting.confirmed"
+    package static let candies = "candy-accounting.confirmed"
     /// The queue in which candy-accounting receives `figures.settled`.
-    public static let settled = "candy-accounting.checkpoints"
+    package static let settled = "candy-accounting.checkpoints"
     /// The queue in which stats receives outcomes and candies.
-    public static let figures = "stats.settled"
+    package static let figures = "stats.settled"
     /// The queue for `query.report` without a publisher name in the routing key.
-    public static let reports = "stats.queries"
+    package static let reports = "stats.queries"
     /// The queue for `query.forecast`, `query.advice`, and `query.report` with a publisher name in the routing key.
-    public static let forecasts = "stats.forecasts"
+    package static let forecasts = "stats.forecasts"
     /// The queue in which stats receives `figures.settled` and `figures.checkpoint`.
-    public static let checkpoints = "stats.checkpoints"
+    package static let checkpoints = "stats.checkpoints"
     /// The queue in which notifier receives outcomes and `customer.registered`.
-    public static let notifications = "notifier.settled"
+    package static let notifications = "notifier.settled"
     /// The queue in which notifier receives `booking.changed`.
-    public static let changedBookings = "notifier.changed"
+    package static let changedBookings = "notifier.changed"
     /// The queue for `mail.requested`.
-    public static let resends = "notifier.resends"
+    package static let resends = "notifier.resends"
     /// The queue for the mails that notifier sends first. It is the same queue as ``resends``, because notifier 0.4
     /// also consumes that queue.
     package static let urgentMails = resends
     /// The queue for the welcome mails, which notifier sends last.
     package static let welcomes = "notifier.welcomes"
     /// The queue for `query.ask`.
-    public static let questions = "assistant.questions"
+    package static let questions = "assistant.questions"
     /// The queue in which the service dead-letter receives the messages that could not be processed.
-    public static let deadLetters = "dead-letters"
+    package static let deadLetters = "dead-letters"
     /// A stream that holds the name of the current storage stream for dead letters. A storage stream's name is this
     /// name with a suffix.
-    public static let deadLetterStore = "dead-letter.store"
+    package static let deadLetterStore = "dead-letter.store"
     /// The queue for the queries and commands about dead letters.
-    public static let letterOperations = "dead-letter.operations"
+    package static let letterOperations = "dead-letter.operations"
     /// The queue whose messages trigger the next step of each running replay.
-    public static let letterReplays = "dead-letter.replays"
+    package static let letterReplays = "dead-letter.replays"
 
     /// Returns the queue for a service's health queries.
     package static func health(of service: HealthReporter) -> String { service.rawValue + ".health" }
 
     /// Returns the name of the quarantine queue for `queue`. It receives the messages that were redelivered so often
     /// that they may be crashing their consumer.
-    public static func quarantine(of queue: String) -> String { queue + ".quarantine" }
+    package static func quarantine(of queue: String) -> String { queue + ".quarantine" }
 }

@@ -19,7 +19,8 @@ package struct Route: Sendable {
     }
 
     /// The routing key's variant `KEY.PUBLISHER`. A route declares this variant if the name restricts the message to
-    /// that publisher's data. Every other key that a publisher may send gets the variant as an alias.
+    /// that publisher's data, or if publishers may send only the variant. Every other key that a publisher may send
+    /// gets the variant as an alias.
     package struct Named: Sendable {
         package let queue: String
         package let senders: [Sender]
@@ -50,6 +51,9 @@ package struct Route: Sendable {
     /// The type that the route's handler receives.
     package let type: any Sendable.Type
     package let queues: [String]
+    /// The queue to which earlier releases bound ``key``. It still accepts the message, which may wait there or be
+    /// replayed to it.
+    package let formerQueue: String?
     /// The users that may publish with ``key``; empty for events and for the messages between services.
     package let senders: [Sender]
     package let named: Named?
@@ -80,7 +84,7 @@ package final class TypedRoute<Message: Sendable>: Sendable {
     ///   - problems: extracts the problems from a message, if `read` returns invalid messages instead of throwing.
     init(
         _ kind: Route.Kind, _ key: String, _ read: @escaping @Sendable ([UInt8]) throws -> Message,
-        to queues: String...,
+        to queues: String..., formerly formerQueue: String? = nil,
         from senders: [Route.Sender] = [], named: Route.Named? = nil,
         problems: @escaping @Sendable (Message) -> [Problem] = { _ in [] },
         documentation: Route.Documentation
@@ -91,16 +95,10 @@ package final class TypedRoute<Message: Sendable>: Sendable {
         self.read = read
         let alias = senders.contains(.publisher) ? Route.Named(queue: queues[0], senders: senders, details: nil) : nil
         route = Route(
-            key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named ?? alias,
-            documentation: documentation
+            key: key, kind: kind, type: Message.self, queues: queues, formerQueue: formerQueue, senders: senders,
+            named: named ?? alias, documentation: documentation
         ) { body in
-            do throws(CommandError) {
-                let message = try read(body)
-                _ = try kind.ignoredFields(in: body, readAs: message, key: key)
-                return problems(message)
-            } catch {
-                return error.reply.problems ?? []
-            }
+            do throws(CommandError) { return problems(try read(body)) } catch { return error.reply.problems ?? [] }
         }
     }
 }

@@ -29,8 +29,8 @@ package struct ServiceQueue: Sendable {
     static func names(of kind: Kind) -> [String] { all.filter { $0.kind == kind }.map(\.name) }
 
     private static let messageQueues: [ServiceQueue] = [
-        ServiceQueue(QueueName.requests, .guarded, "Booking requests and their cancellations, in order."),
-        ServiceQueue(QueueName.groups, .guarded, "Group bookings and their cancellations, in order."),
+        ServiceQueue(QueueName.requests, .guarded, "Booking requests."),
+        ServiceQueue(QueueName.groups, .guarded, "Group bookings."),
         ServiceQueue(QueueName.holds, .guarded, "Commands that hold and release seats."),
         ServiceQueue(QueueName.lists, .query, "Queries for lists."),
         ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
@@ -39,10 +39,10 @@ package struct ServiceQueue: Sendable {
         ServiceQueue(QueueName.intakeQueries, .query, "Queries that the database answers."),
         ServiceQueue(
             QueueName.aftersales, .guarded,
-            "Commands about confirmed bookings and their flights, and commands whose key names a publisher."),
+            "Commands about existing bookings, flight cancellations and erasures, in order."),
         ServiceQueue(QueueName.aftersalesQueries, .query, "Queries about confirmed bookings and their flights."),
         ServiceQueue(QueueName.searches, .query, "Booking searches and history queries."),
-        ServiceQueue(QueueName.mails, .guarded, "Commands to resend a mail, and the delivery results of mails."),
+        ServiceQueue(QueueName.mails, .guarded, "The delivery results of mails."),
         ServiceQueue(
             QueueName.refusedEvents, .guarded,
             "Events that a listener's queue has refused, until booking-intake has stored them."),

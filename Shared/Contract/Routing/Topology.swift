@@ -1,44 +1,44 @@
 /// The exchanges, queues and bindings that the services need on the broker.
-public struct Topology: Sendable {
+package struct Topology: Sendable {
     /// The declaration of an exchange.
-    public struct DeclaredExchange: Sendable {
+    package struct DeclaredExchange: Sendable {
         /// The exchange's name, such as `bookings` or `retry.5s`.
-        public let name: String
+        package let name: String
         /// The AMQP exchange type, `topic` or `fanout`.
-        public let type: String
+        package let type: String
     }
     /// The declaration of a queue.
-    public struct DeclaredQueue: Sendable {
+    package struct DeclaredQueue: Sendable {
         /// The queue's name, such as `booking-intake.requests`.
-        public let name: String
+        package let name: String
         /// The arguments of `queue.declare`, such as `x-queue-type`.
-        public let arguments: [String: QueueArgument]
+        package let arguments: [String: QueueArgument]
     }
     /// A binding: messages published to `exchange` with a key that matches `routingKey` reach `destination`.
-    public struct Binding: Sendable {
+    package struct Binding: Sendable {
         /// The name of the source exchange.
-        public let exchange: String
+        package let exchange: String
         /// The name of the destination queue, or of the destination exchange if ``isToExchange`` is true.
-        public let destination: String
+        package let destination: String
         /// The binding key, in which `*` matches one word, and `#` any number of words.
-        public let routingKey: String
+        package let routingKey: String
         /// Whether the destination is an exchange.
-        public var isToExchange = false
+        package var isToExchange = false
     }
 
     /// The exchanges, which must be declared before the bindings.
-    public let exchanges: [DeclaredExchange]
+    package let exchanges: [DeclaredExchange]
     /// The queues, which must be declared before the bindings.
-    public let queues: [DeclaredQueue]
+    package let queues: [DeclaredQueue]
     private let queueNames: Set<String>
     /// The bindings, which must be declared last.
-    public let bindings: [Binding]
+    package let bindings: [Binding]
 
     /// Whether an operator declares the topology, and the services only check that it exists.
-    public let isOperators: Bool
+    package let isOperators: Bool
 
     /// The time in milliseconds after which the broker drops a query that is still in its queue.
-    public static let queryTimeToLive = 30_000
+    package static let queryTimeToLive = 30_000
 
     /// - Parameters:
     ///   - retrySchedule: each of its delays gets an exchange and a queue.
@@ -112,7 +112,7 @@ public struct Topology: Sendable {
         }
 
     /// Returns whether a queue is bound to `event_bundles`, and so can receive a ``Bundle``.
-    public static func isBundled(_ queue: String) -> Bool {
+    package static func isBundled(_ queue: String) -> Bool {
         serviceBindings.contains { $0.exchange == Exchange.eventBundles && $0.destination == queue }
     }
 
@@ -124,34 +124,36 @@ public struct Topology: Sendable {
 
     /// Returns whether a queue has a quarantine queue, and its dead letters can be replayed. The queue `dead-letters`
     /// has no quarantine, because its messages could not be dead-lettered again.
-    public static func isGuarded(_ queue: String) -> Bool { guardedQueues.contains(queue) }
+    package static func isGuarded(_ queue: String) -> Bool { guardedQueues.contains(queue) }
 
     /// Returns whether a queue belongs to a service and is not a query queue or a retry queue. Quarantine queues are
     /// included.
-    public static func isWorked(_ queue: String) -> Bool { workQueues.contains { $0.name == queue } }
+    package static func isWorked(_ queue: String) -> Bool { workQueues.contains { $0.name == queue } }
 
     /// Returns the exchange that delivers messages with this routing key to a queue; nil if no binding matches.
-    public static func source(of queue: String, routingKey: String) -> String? {
-        serviceBindings.first { $0.destination == queue && RoutingKey.binding($0.routingKey, matches: routingKey) }?
-            .exchange
+    package static func source(of queue: String, routingKey: String) -> String? {
+        if RouteTable.find(routingKey)?.route.formerQueue == queue { return Exchange.bookings }
+        return serviceBindings.first {
+            $0.destination == queue && RoutingKey.binding($0.routingKey, matches: routingKey)
+        }?.exchange
     }
 
     /// Returns whether a queue belongs to this topology, or is a stream that stores dead letters.
-    public func owns(queue name: String) -> Bool {
+    package func owns(queue name: String) -> Bool {
         // The streams that store dead letters get their names at run time.
         queueNames.contains(name) || name.hasPrefix(QueueName.deadLetterStore + ".")
     }
 }
 
 /// The value of an argument in a queue's declaration.
-public enum QueueArgument: Sendable, Equatable, CustomStringConvertible {
+package enum QueueArgument: Sendable, Equatable, CustomStringConvertible {
     /// An integer value, as for `x-message-ttl`.
     case int(Int)
     /// A string value, as for `x-queue-type`.
     case text(String)
 
     /// The value as the broker's tools show it.
-    public var description: String {
+    package var description: String {
         switch self {
         case .int(let number): "\(number)"
         case .text(let text): text

@@ -23,14 +23,15 @@ package struct TripRoutes: Sendable {
         documentation: .init(
             title: "Trip cancellation", summary: "Cancel several bookings of a trip: either all of them or none.",
             details: """
-                A single transaction cancels each booking as `booking.cancel` would, with the same refusals. In addition,
-                every sender gets `flight_departed` for a booking whose flight has departed, and `invalid_request` if the
-                bookings belong to different trips.
+                A single transaction cancels each booking as `booking.cancel` would, with the same refusals. There is no
+                `force`, so a flown booking always gets `flight_departed`. Bookings of different trips get
+                `invalid_request`.
                 """))
 
     package let tripExchange = TypedRoute(
         .command, RoutingKey.tripExchange, TripExchange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
         named: .init(queue: QueueName.aftersales, senders: .everybody, details: "Other bookings get `not_found`."),
+        problems: \.problems,
         documentation: .init(
             title: "Trip exchange", summary: "Replace bookings of a trip with new bookings.",
             details: """
@@ -39,8 +40,9 @@ package struct TripRoutes: Sendable {
                 `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
                 of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
 
-                A request without `flight_id`, `phone` or `language` has that of the replaced booking, and earns no
-                bonus for a first booking. The price is the current price, unless `keep_fare` is set.
+                A request that omits `flight_id`, `phone`, `language`, `has_pet` or `has_promotion` keeps the value of
+                the replaced booking. A replacement earns no bonus for a first booking. The price is the current price,
+                unless `keep_fare` is set.
 
                 If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
                 A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
@@ -54,8 +56,9 @@ package struct TripRoutes: Sendable {
                 - `flight_departed`: the flight of a replaced booking has departed.
                 - `erased`: the personal data of a replaced booking has been erased.
                 - `request_id_reused`: a new `request_id` is repeated or already in use.
-                - `invalid_request`: an id is unusable, a booking is replaced twice, the replaced bookings belong to
-                  different trips, or `keep_fare` is combined with another flight, another destination or a hold.
+                - `invalid_request`: an id is unusable, a field beside `requests` is unknown, a booking is replaced
+                  twice, the replaced bookings belong to different trips, or `keep_fare` is combined with another
+                  flight, another destination or a hold.
                 """))
 
     package let queryTrip = TypedRoute(

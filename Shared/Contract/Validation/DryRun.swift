@@ -20,27 +20,25 @@ enum DryRun {
         return result
     }
 
-    /// Returns a problem for each member that requests a dry run from a command that does not support dry runs.
-    /// - Parameter ignored: the command's ``UnknownFields``.
-    static func problems(in body: [UInt8], ignored: [String]) -> [Problem] {
-        // Checking the ignored names first avoids parsing most bodies again.
-        let mayRequestDryRun = ignored.contains { isName($0.split(separator: "]").last.map(String.init) ?? "") }
-        guard mayRequestDryRun, let object = try? JSON.parse(body) else { return [] }
-        var found = members(of: object)
-        let requests = Fields(object, named: BookingGroup.fieldNames)["requests"]?.array ?? []
-        for (index, request) in requests.enumerated() {
-            found += (request.object.map(members) ?? []).map { ("requests[\(index)].\($0.name)", $0.value) }
-        }
-        let unknown = Set(ignored)
-        let names = found.filter { unknown.contains($0.name) && !isOff($0.value) }.map(\.name)
-        return UnknownFields.listed(names).map {
-            Problem(field: $0, problem: "is not supported by this command, so nothing was done", code: .notAllowed)
-        }
+    /// Refuses a command that has no dry run, but asks for one. Unlike other unknown members, this is checked before
+    /// anything is stored or compared, so that the command has no outcome and uses up no id.
+    /// - Parameters:
+    ///   - unknown: the problems of the object's unknown members.
+    ///   - prefix: precedes the names in the refusal, as `requests[0].` does.
+    static func refuse(in object: JSON.Object?, unknown: [Problem], prefix: String = "") throws(CommandError) {
+        guard let object, !unknown.isEmpty else { return }
+        let names = Set(members(of: object).filter { !isOff($0.value) }.map(\.name)).sorted().prefix(2)
+        if names.isEmpty { return }
+        throw .invalid(names.map { Problem(field: prefix + $0.prefix(64), problem: unsupported, code: .notAllowed) })
     }
+
+    static let unsupported = "is not supported by this message, so nothing was done"
 
     private static func members(of object: JSON.Object) -> [(name: String, value: JSON.Value)] {
         object.members.compactMap { member in
-            guard let name = JSON.Value(bytes: object.bytes, token: member.name).string, isName(name) else {
+            guard let name = JSON.Value(bytes: object.bytes, token: member.name).string, isName(name),
+                !UnknownFields.isReserved(name)
+            else {
                 return nil
             }
             return (name, JSON.Value(bytes: object.bytes, token: member.value))
@@ -48,21 +46,8 @@ enum DryRun {
     }
 
     /// Whether a value clearly means false. Publishers without Booleans send `0`, `""` or `"false"`.
-    private static func isOff(_ value: JSON.Value) -> Bool {
+    static func isOff(_ value: JSON.Value) -> Bool {
         let plain = value.string.flatMap { JSON.value($0.lowercased()) } ?? value
         return plain.isNull || plain.bool == false || plain.integer == 0 || plain.string == ""
-    }
-}
-
-extension Route.Kind {
-    /// Returns the names of the body's members that have no effect.
-    /// - Throws: if the message is a command, and one of these members requests a dry run.
-    package func ignoredFields<Message>(
-        in body: [UInt8], readAs message: Message, key: String
-    ) throws(CommandError) -> [String] {
-        let ignored = UnknownFields.names(in: body, readAs: message, key: key)
-        let problems = self == .command ? DryRun.problems(in: body, ignored: ignored) : []
-        guard problems.isEmpty else { throw .invalid(problems) }
-        return ignored
     }
 }

@@ -27,8 +27,6 @@ struct Fields {
     private let spellings: Spellings?
     /// The number of fields that were read and were present in the message.
     private var foundCount = 0
-    /// The problems of the lenient fields, whose invalid values were ignored.
-    private var unusable: [Problem] = []
 
     init(_ object: JSON.Object, _ spellings: Spellings? = nil) {
         self.object = object
@@ -46,10 +44,13 @@ struct Fields {
 
     /// Whether every member of the message was read and is valid. In that case, reading the message again with
     /// alternative spellings cannot change the result. The value is correct only if no field was read twice.
-    var isFullyRead: Bool { foundCount == object.members.count && problems.isEmpty && unusable.isEmpty }
+    var isFullyRead: Bool { foundCount == object.members.count && problems.isEmpty }
 
-    /// The names of the members that had no effect: unknown fields, and lenient fields with invalid values.
-    var unknown: [String] { (spellings?.unknown ?? []) + unusable.map(\.field) }
+    /// The problems of the members that are no field of the message.
+    var unknown: [Problem] { spellings.map(UnknownFields.problems) ?? [] }
+
+    /// The problems of the invalid fields, followed by those of the unknown members.
+    var allProblems: [Problem] { problems + unknown }
 
     /// A field's value as it was sent; nil if it is absent.
     subscript(field: String) -> JSON.Value? { spellings?.values[field] ?? object[field] }
@@ -68,18 +69,13 @@ struct Fields {
         return checked(value, field, rule)
     }
 
-    /// Reads an optional field whose invalid value is ignored like an unknown field, instead of being a problem.
-    mutating func lenient<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
-        let count = problems.count
-        let value = optional(field, rule)
-        if problems.count > count { unusable.append(problems.removeLast()) }
-        return value
-    }
-
-    /// Records the ignored members as problems, for a command that would have no effect without them.
-    mutating func reportIgnored() {
-        problems += unusable
-        for name in UnknownFields.listed(spellings?.unknown ?? []) { report(name, "has no effect here", .notAllowed) }
+    /// Reads an optional text, which counts as absent if it is empty or only white space.
+    mutating func optional(_ field: String, unlessBlank rule: Rule<String>) -> String? {
+        if let text = self[field]?.string, Text.trimmed(text).isEmpty {
+            _ = markFound(field)
+            return nil
+        }
+        return optional(field, rule)
     }
 
     /// Whether a field has no problem so far.
@@ -110,10 +106,20 @@ struct Fields {
         for problem in nested { report("\(element).\(problem.field)", problem.problem, problem.code ?? .malformed) }
     }
 
-    /// Returns `message` if no problem was recorded, and throws the problems otherwise.
+    /// Returns `message` if every member is a valid field, and throws the problems otherwise.
     func result<Message>(_ message: Message) throws(CommandError) -> Message {
+        let problems = allProblems
         guard problems.isEmpty else { throw .invalid(problems) }
         return message
+    }
+
+    /// Throws all problems if a field is invalid. Use this instead of ``result(_:)`` for a command whose duplicates are
+    /// answered even if they have unknown members.
+    /// - Returns: the problems of the unknown members, for which the handler must refuse a new command.
+    func unknownMembersOfValidMessage() throws(CommandError) -> [Problem] {
+        guard problems.isEmpty else { throw .invalid(allProblems) }
+        try DryRun.refuse(in: object, unknown: unknown)
+        return unknown
     }
 
     private mutating func missing<Value>(_ field: String, _ problem: String) -> Value? {
@@ -137,9 +143,9 @@ struct Fields {
         return nil
     }
 
-    /// Reads `request_id`, without which a message cannot be stored or get an outcome.
+    /// Checks `request_id`, without which a message cannot be stored or get an outcome.
     /// - Parameter names: the names of all fields of the message.
-    static func requestID(in object: JSON.Object, among names: [String]) throws(Unreadable) -> String {
+    static func requireRequestID(in object: JSON.Object, among names: [String]) throws(Unreadable) {
         var fields = Fields(object, named: names)
         func error(_ text: String, _ code: Problem.Code) -> Unreadable {
             Unreadable(.noRequestID, "request_id \(text)", Problem(field: "request_id", problem: text, code: code))
@@ -147,7 +153,7 @@ struct Fields {
         guard let value = fields["request_id"] else {
             throw Packaging.explain(error("is missing", .missing), of: object.bytes, except: .names)
         }
-        if let requestID = fields.optional("request_id", Rules.requestID) { return requestID }
+        if fields.optional("request_id", Rules.requestID) != nil { return }
         let problem = fields.problems.first
         throw error(
             problem?.problem ?? "must be \(Rules.requestID.expectation)",

@@ -90,6 +90,22 @@ extension Rule<[String]> {
     }
 }
 
+extension Rule<[String]> {
+    /// Accepts a list of names of `fields` in any spelling, and returns their exact names.
+    static func names(among fields: [String]) -> Rule {
+        Rule(
+            expectation: "a list of names out of " + fields.joined(separator: ", "),
+            problemCode: { $0.array == nil ? .wrongType : .notAllowed }
+        ) { value in
+            guard let values = value.array else { return nil }
+            let names = values.compactMap(\.string).compactMap { name in
+                fields.first { Spellings.folded($0) == Spellings.folded(name) }
+            }
+            return names.count == values.count ? names : nil
+        }
+    }
+}
+
 extension JSON.Value {
     fileprivate var isText: Bool { kind == .string || kind == .escapedString }
 
@@ -148,10 +164,14 @@ enum Rules {
         return Text.nfc(text)
     }
 
-    static let phone = Rule<String>(expectation: "text of 1 to 32 characters") {
+    static let phone = Rule<String>(
+        expectation: "text of 1 to 32 characters", problemCode: { $0.problemCode(ofText: 1...32) }
+    ) {
         $0.string.map(Text.trimmed).flatMap { Text.fits($0, 1...32) ? $0 : nil }
     }
-    static let mailLanguage = Rule<String>(expectation: "es or en") { $0.string.flatMap(PassengerLanguage.code) }
+    static let mailLanguage = Rule<String>(expectation: "a language tag such as es, en or en-US") {
+        $0.string.flatMap(PassengerLanguage.stored)
+    }
     static let flightID = Rule.text(1...100)
     static let flag = Rule<Bool>(expectation: "true or false", problemCode: { _ in .wrongType }) { $0.bool }
         .comparing { String($0) }

@@ -8,34 +8,40 @@ struct Spellings {
     private(set) var values: [String: JSON.Value] = [:]
     /// The fields that appear in several alternative spellings with different values.
     private(set) var conflicts: Set<String> = []
-    /// The member names that match no field, without repetitions, in the order of the object.
+    /// The names of the members that match no field and that the sender may expect to have an effect, without
+    /// repetitions, in the order of the object.
     private(set) var unknown: [String] = []
+    /// The names of the message's fields.
+    let fields: [String]
 
-    /// - Parameter fields: the names of the message's fields.
     init(of object: JSON.Object, fields: [String]) {
+        self.fields = fields
         var inexactNames: [String] = []
         var valuesByName: [String: JSON.Value] = [:]
         for member in object.members {
             let token = JSON.Value(bytes: object.bytes, token: member.name)
             let name = token.string ?? String(decoding: token.spelling, as: UTF8.self)
-            if fields.contains(name) { continue }
+            if fields.contains(name) || UnknownFields.isReserved(name) { continue }
             // `DryRun` reads its field itself, under both names and in any spelling.
             if DryRun.isName(name), fields.contains(where: DryRun.isName) { continue }
             let value = JSON.Value(bytes: object.bytes, token: member.value)
             let isFirstOccurrence = valuesByName.updateValue(value, forKey: name) == nil
             if isFirstOccurrence { inexactNames.append(name) }
         }
+        func isInstruction(_ name: String) -> Bool {
+            valuesByName[name].map { !$0.isNull && !(DryRun.isName(name) && DryRun.isOff($0)) } ?? false
+        }
         // The members of an envelope must not be taken for fields of the message. For example, MassTransit's envelope
         // has its own `requestId`.
         guard !inexactNames.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {
-            unknown = inexactNames
+            unknown = inexactNames.filter(isInstruction)
             return
         }
         let absentFields = Dictionary(
             uniqueKeysWithValues: fields.filter { object[$0] == nil }.map { (Self.folded($0), $0) })
         for name in inexactNames {
             guard let field = absentFields[Self.folded(name)], let value = valuesByName[name] else {
-                unknown.append(name)
+                if isInstruction(name) { unknown.append(name) }
                 continue
             }
             if let earlier = values.updateValue(value, forKey: field), earlier.canonical != value.canonical {
@@ -43,9 +49,6 @@ struct Spellings {
             }
         }
     }
-
-    /// Creates a result in which `value` is the value of `field`, whatever the member's name was.
-    init(_ value: JSON.Value, as field: String) { values = [field: value] }
 
     /// Whether an object looks like an envelope of an unknown kind, such as `{"requestId": …, "payload": {…}}`.
     ///

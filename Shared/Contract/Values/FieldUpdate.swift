@@ -1,8 +1,8 @@
-/// The change that a command makes to an optional stored value. It distinguishes an omitted JSON field from `null`.
+/// The change that a command makes to an optional stored value.
 public enum FieldUpdate<Value: Sendable & Equatable>: Sendable, Equatable {
     /// Keeps the stored value. The field is omitted from the message.
     case keep
-    /// Removes the stored value. The field is sent as `null`.
+    /// Removes the stored value. The field's name is sent in the list `remove`.
     case remove
     /// Replaces the stored value.
     case set(Value)

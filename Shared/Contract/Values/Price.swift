@@ -1,33 +1,33 @@
 /// The event `booking.accepted`, which reports that a request is stored and pending, and has taken its seat. It
 /// contains what pricing needs, and no personal data.
-public struct BookingAccepted: Event {
+package struct BookingAccepted: Event {
     /// The event's name, `booking.accepted`.
-    public private(set) var event = RoutingKey.bookingAccepted
+    package private(set) var event = RoutingKey.bookingAccepted
     /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
-    public package(set) var eventID: String
+    package var eventID: String
     /// The time at which booking-intake accepted the request.
-    public let occurredAt: Timestamp
+    package let occurredAt: Timestamp
     /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
-    public let bookingNumber: Int
+    package let bookingNumber: Int
     /// The request id, which identifies the booking in commands and queries.
-    public let requestID: String
+    package let requestID: String
     /// The destination's name, normalised to Unicode NFC.
-    public let destination: String
+    package let destination: String
     /// Whether the passenger travels with a pet.
-    public let hasPet: Bool
+    package let hasPet: Bool
     /// Whether the promotion's discount applies.
-    public let hasPromotion: Bool
+    package let hasPromotion: Bool
     /// The fare that applied when the request was accepted, in minor units.
-    public let baseFare: Int
+    package let baseFare: Int
     /// The tax that applied when the request was accepted, in minor units.
-    public let tax: Int
+    package let tax: Int
     /// The pet tax that applied when the request was accepted, in minor units; 0 without a pet.
-    public let petTax: Int
+    package let petTax: Int
     /// The ISO 4217 code of the amounts' currency.
-    public package(set) var currency: String
+    package var currency: String
 
     /// Creates the event in the default currency. `petTax` is replaced by 0 unless `hasPet` is true.
-    public init(
+    package init(
         requestID: String, bookingNumber: Int, occurredAt: Timestamp, destination: String, hasPet: Bool,
         hasPromotion: Bool, baseFare: Int, tax: Int, petTax: Int
     ) {
@@ -45,15 +45,15 @@ public struct BookingAccepted: Event {
     }
 
     /// The price that results from the amounts, the pet and the promotion.
-    public var price: Price {
+    package var price: Price {
         Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
     }
 
     /// Whether the fare and the taxes are within ``Contract/amounts``.
-    public var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
+    package var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
 
     /// Decodes the event.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
         eventID = try members[.eventID]
@@ -124,32 +124,32 @@ public struct Price: Sendable, Equatable {
 }
 
 /// The event `booking.priced`, with which pricing reports the price of an accepted request.
-public struct BookingPriced: Event {
+package struct BookingPriced: Event {
     /// The event's name, `booking.priced`.
-    public private(set) var event = RoutingKey.bookingPriced
+    package private(set) var event = RoutingKey.bookingPriced
     /// The id by which listeners deduplicate the event. It is also the AMQP `message_id`.
-    public package(set) var eventID: String
+    package var eventID: String
     /// The time at which the request was accepted. Using that time gives a repeated event the same bytes.
-    public let occurredAt: Timestamp
+    package let occurredAt: Timestamp
     /// The number that Caramelo has assigned to the booking. Numbers increase with each request, and may have gaps.
-    public let bookingNumber: Int
+    package let bookingNumber: Int
     /// The request id, which identifies the booking in commands and queries.
-    public let requestID: String
+    package let requestID: String
     /// The fare before discount and taxes, in minor units.
-    public let baseFare: Int
+    package let baseFare: Int
     /// The promotion's discount in minor units; 0 without the promotion.
-    public let discount: Int
+    package let discount: Int
     /// The tax without the pet tax, in minor units.
-    public let tax: Int
+    package let tax: Int
     /// The pet tax in minor units; 0 without a pet.
-    public let petTax: Int
+    package let petTax: Int
     /// The amount to pay, `baseFare − discount + tax + petTax`, in minor units.
-    public let totalPrice: Int
+    package let totalPrice: Int
     /// The ISO 4217 code of the amounts' currency.
-    public let currency: String
+    package let currency: String
 
     /// Creates the event for an accepted request, from which it takes its ids, time and currency.
-    public init(_ accepted: BookingAccepted, price: Price) {
+    package init(_ accepted: BookingAccepted, price: Price) {
         eventID = EventID.of(accepted.requestID, .priced)
         occurredAt = accepted.occurredAt
         bookingNumber = accepted.bookingNumber
@@ -165,13 +165,13 @@ public struct BookingPriced: Event {
 
     /// Whether the amounts are within ``Contract/amounts`` and add up to the total, and the discount does not exceed
     /// the fare.
-    public var isInRange: Bool {
+    package var isInRange: Bool {
         [baseFare, discount, tax, petTax].allSatisfy(Contract.amounts.contains)
             && totalPrice == baseFare - discount + tax + petTax && discount <= baseFare
     }
 
     /// Decodes the event.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let members = try JSONMembers(decoder, keyedBy: CodingKeys.self)
         event = try members[.event]
         eventID = try members[.eventID]
@@ -202,14 +202,14 @@ public struct BookingPriced: Event {
 }
 
 /// The rules by which a confirmed booking earns loyalty points.
-public enum Loyalty {
+package enum Loyalty {
     /// The points that an e-mail address gets with its first confirmed booking. It keeps them if that booking is
     /// cancelled.
-    public static let firstBookingBonus = 500
+    package static let firstBookingBonus = 500
 
     /// Returns one point for each full 1,000,000 minor units of a total price. That is the default rate for Colombian
     /// pesos; an installation can have another rate.
-    public static func points(forTotal total: Int) -> Int { points(forTotal: total, per: pointAmount(in: .cop)) }
+    package static func points(forTotal total: Int) -> Int { points(forTotal: total, per: pointAmount(in: .cop)) }
 
     /// Returns one point for each full `amount` of a total price. The result is capped so that it stays within an
     /// event's limit when the bonus is added.
@@ -222,7 +222,7 @@ public enum Loyalty {
 }
 
 /// The age limit by which ``Report/infants`` counts passengers.
-public enum Infant {
+package enum Infant {
     /// Returns whether `age` is below 12 years. The age limit for candies is a separate setting.
-    public static func isInfant(_ age: Int) -> Bool { age < 12 }
+    package static func isInfant(_ age: Int) -> Bool { age < 12 }
 }

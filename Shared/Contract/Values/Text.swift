@@ -1,11 +1,11 @@
 @_spi(_Unicode) import Swift
 
 /// Unicode normalisation and tolerant comparison of text.
-public enum Text {
+package enum Text {
     /// Returns the text in Unicode Normalization Form C.
     ///
     /// It calls the standard library's SPI, because the only public function is in the full Foundation module.
-    public static func nfc(_ text: String) -> String {
+    package static func nfc(_ text: String) -> String {
         // U+0300 is the first code point whose UTF-8 begins with 0xCC. Text without such a byte or a higher byte is
         // already in NFC, which covers ASCII and Spanish.
         if text.utf8.allSatisfy({ $0 < 0xCC }) { return text }
@@ -16,7 +16,7 @@ public enum Text {
 
     /// Returns only the letters and digits of a text, in lower case and without accents, for comparing and sorting what
     /// people type.
-    public static func folded(_ text: String) -> String {
+    package static func folded(_ text: String) -> String {
         String(
             withoutCaseAndAccents(text).unicodeScalars.filter {
                 $0.properties.isAlphabetic || $0.properties.numericType != nil
@@ -40,7 +40,7 @@ public enum Text {
     /// Returns whether two words are equal except for typos. One typo is allowed if the shorter word has at least five
     /// letters, and two if it has at least nine. A missing, added or wrong letter is one typo, and so is a swap of
     /// adjacent letters.
-    public static func isNearly(_ word: String, _ other: String) -> Bool {
+    package static func isNearly(_ word: String, _ other: String) -> Bool {
         if word == other { return true }
         let left = Array(word.utf8)
         let right = Array(other.utf8)

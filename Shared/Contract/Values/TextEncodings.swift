@@ -1,12 +1,12 @@
 import FoundationEssentials
 
 /// The standard Base64 encoding of RFC 4648, for byte arrays.
-public enum Base64 {
+package enum Base64 {
     /// Encodes bytes with padding and without line breaks.
-    public static func encode(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
+    package static func encode(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 
     /// Decodes a text; nil if the text is not valid Base64 with padding.
-    public static func decode(_ text: String) -> [UInt8]? { Data(base64Encoded: text).map { Array($0) } }
+    package static func decode(_ text: String) -> [UInt8]? { Data(base64Encoded: text).map { Array($0) } }
 }
 
 extension String {

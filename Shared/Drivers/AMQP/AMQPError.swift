@@ -2,9 +2,9 @@ import CarameloConnections
 import CarameloCRabbitMQ
 
 /// A failure of a connection to RabbitMQ, or an operation that the broker has refused.
-public struct AMQPError: Error, Sendable, CustomStringConvertible {
+package struct AMQPError: Error, Sendable, CustomStringConvertible {
     /// The categories of failure that a caller can handle differently.
-    public enum Code: Sendable, Equatable {
+    package enum Code: Sendable, Equatable {
         /// The connection could not be opened, or was lost. A message in flight may or may not have reached the broker.
         case connectionLost
         /// The broker did not reply in time. The connection can't be used any more.
@@ -15,13 +15,13 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
     }
 
     /// Whether the connection failed, the broker did not reply in time, or the broker refused an operation.
-    public let code: Code
+    package let code: Code
     /// What was attempted and why it failed. The text never contains a password or a message body, so it is safe to
     /// log.
-    public let description: String
+    package let description: String
 
     /// Creates an error with a description for logs and users.
-    public init(_ code: Code, _ description: String) {
+    package init(_ code: Code, _ description: String) {
         self.code = code
         self.description = description
     }

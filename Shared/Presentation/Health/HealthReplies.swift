@@ -125,7 +125,7 @@ package struct HealthReplies: Sendable {
                 reporter.routingKey, query, as: ServiceHealth.self, timeout: timeout)
             switch response {
             case .answered(let health): return .success(health)
-            case .failed(let reply): return .failure(.unreadable(reply.detail ?? reply.rawCode ?? "a refusal"))
+            case .failed(let reply): return .failure(.unreadable(reply.detail ?? reply.code?.rawValue ?? "a refusal"))
             }
         } catch {
             return .failure(error)

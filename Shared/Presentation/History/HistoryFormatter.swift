@@ -65,7 +65,9 @@ package struct HistoryFormatter {
     package func orErased(_ text: String) -> String { text.isEmpty ? localized("(erased)", "(borrado)") : text }
 
     /// Describes the reason why a booking was rejected or cancelled.
-    package func reason(ofOutcome reason: String) -> String { LocalizedText(reason: reason)(in: language) }
+    package func reason(ofOutcome reason: String) -> String {
+        BookingOutcome.Reason(rawValue: reason).phrase(in: language)
+    }
 
     /// What a pending booking waits for, as a sentence.
     package func wait(for what: String?, since: Timestamp?) -> String {
@@ -99,13 +101,14 @@ package struct HistoryFormatter {
         case .confirmed: localized("Confirmed", "Confirmada")
         case .rejected: localized("Rejected", "Rechazada")
         case .changed: localized("Changed", "Modificada")
-        case .cancelled where step.reason == BookingOutcome.exchangedReason: localized("Replaced", "Reemplazada")
+        case .cancelled where step.reason == BookingOutcome.Reason.exchanged.rawValue:
+            localized("Replaced", "Reemplazada")
         case .cancelled: localized("Cancelled", "Cancelada")
         case .commented: localized("Commented on", "Comentada")
         case .erased: localized("Personal data erased", "Datos personales borrados")
         case .mailed: localized("Mail sent", "Correo enviado") + subject(of: step.mail)
         case .mailFailed: localized("Mail not sent", "Correo no enviado") + subject(of: step.mail)
-        case nil: step.rawStep
+        default: step.step.rawValue
         }
     }
 

@@ -1,7 +1,8 @@
 import CarameloContract
 
 extension BookingOutcome.Reason {
-    /// The reason for a rejection, as the end of a sentence. Mails to customers use longer texts.
+    /// The reason as the end of a sentence. An unknown reason from a later release is shown unchanged. Mails to
+    /// customers use longer texts.
     package var phrase: LocalizedText {
         switch self {
         case .invalidRequest: LocalizedText("the request is invalid", "la solicitud no es válida")
@@ -14,23 +15,12 @@ extension BookingOutcome.Reason {
         case .flightFull: LocalizedText("the flight is full", "el vuelo está lleno")
         case .group:
             LocalizedText("another passenger of the group can't be booked", "otra persona del grupo no tiene puesto")
-        }
-    }
-}
-
-extension LocalizedText {
-    /// Creates the text for the raw value of a reason or refusal. An unknown reason from a later release is shown
-    /// unchanged.
-    package init(reason: String) {
-        switch SaleRefusal(rawValue: reason) {
-        case .wrongOrigin: self = LocalizedText("the flight has another origin", "el vuelo sale de otro lugar")
-        case .saleClosed: self = LocalizedText("the sale for the flight has ended", "la venta del vuelo ya cerró")
-        case .priceChanged: self = LocalizedText("the price has changed", "el precio cambió")
-        case .tooManyHolds: self = LocalizedText("too many seats are held", "hay demasiados puestos apartados")
-        case nil where reason == BookingOutcome.exchangedReason:
-            self = LocalizedText("it was exchanged for a new booking", "se cambió por una reserva nueva")
-        case .unknownFlight, .flightCancelled, .wrongDestination, .flightDeparted, .flightFull, nil:
-            self = BookingOutcome.Reason(rawValue: reason)?.phrase ?? LocalizedText(reason, reason)
+        case .holdUsed:
+            LocalizedText("the passenger has already used the hold", "el pasajero ya usó el puesto apartado")
+        case .saleClosed: LocalizedText("the sale for the flight has ended", "la venta del vuelo ya cerró")
+        case .priceChanged: LocalizedText("the price has changed", "el precio cambió")
+        case .exchanged: LocalizedText("it was exchanged for a new booking", "se cambió por una reserva nueva")
+        default: LocalizedText(rawValue, rawValue)
         }
     }
 }

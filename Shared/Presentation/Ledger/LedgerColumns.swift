@@ -97,7 +97,7 @@ extension LedgerEntry {
     package var cause: LocalizedText? {
         if isExchange { return LocalizedText("exchange", "cambio") }
         if recorded == true { return LocalizedText("imported history", "historial importado") }
-        if reason == BookingOutcome.Reason.flightCancelled.rawValue {
+        if reason == .flightCancelled {
             return LocalizedText("flight cancelled", "vuelo cancelado")
         }
         return kind == .refund ? LocalizedText("cancellation", "cancelación") : nil

@@ -6,7 +6,7 @@ import CarameloLocking
 package final class ComparedSettings: Sendable {
     /// The numbers, flags and names that are reported as they are.
     private static let plain: Set = [
-        "REPORT_TIME_ZONE", "FAST_RETRY", "LOYALTY_POINT_AMOUNT", "PUBLISH_BOOKING_CHANGED", "REQUIRE_FLIGHT",
+        "REPORT_TIME_ZONE", "FAST_RETRY", "LOYALTY_POINT_AMOUNT", "REQUIRE_FLIGHT",
         "HOLD_MAX_SECONDS", "HOLD_MAX_SEATS", "BROKER_FAILOVER_SECONDS", "CANDY_MAX_AGE", "CANDIES_PER_CHILD",
         "CANDY_COST", "MAIL_HOURLY_LIMIT", "MAIL_TEST_BOOKINGS", "NOTIFY_LOCALE", "NOTIFY_TIME_ZONE",
         "DEAD_LETTER_RETENTION",

@@ -35,6 +35,7 @@ extension TopologyDeclaration {
         let isBound =
             bindings.contains(delivery.routingKey)
             || bindings.contains { RoutingKey.binding($0, matches: delivery.routingKey) }
+            || delivery.hasMovedKey
         if isBound, !delivery.isDeadLetteredReply { return nil }
         if isBound {
             return .deadLetter(
@@ -52,6 +53,12 @@ extension TopologyDeclaration {
 }
 
 extension Delivery {
+    /// Whether the message's routing key has moved between queues, and this is one of them. Either may be bound.
+    fileprivate var hasMovedKey: Bool {
+        guard let (route, publisher) = RouteTable.find(routingKey), publisher == nil else { return false }
+        return route.formerQueue != nil && route.leads(to: queue)
+    }
+
     /// Whether the message is a reply or an event that the broker has dead-lettered. The owner of any queue can make
     /// our main exchange its dead-letter exchange, with any routing key, and so bypass the topic permissions. An event
     /// may have all the fields of a command, and would then be accepted as that command.

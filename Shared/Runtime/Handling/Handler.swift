@@ -70,10 +70,6 @@ package struct Handler: Sendable {
                 }
             }
             var dispositions = valid.isEmpty ? [] : try await handle(valid)[...]
-            for index in dispositions.indices.prefix(valid.count) where !valid[index].ignored.isEmpty {
-                IgnoredFields.count(valid[index].ignored, in: typed.route.key)
-                dispositions[index] = dispositions[index].ignoring(valid[index].ignored, in: typed.route.kind)
-            }
             // Merge the handler's dispositions with the refusals, in the order of the batch.
             return refusals.map { $0 ?? dispositions.popFirst() ?? .unhandled }
         }

@@ -11,10 +11,6 @@ package struct Received<Message: Sendable>: Sendable {
     /// The publisher name in the routing key. If there is such a name, the message applies only to that publisher's
     /// data.
     package let publisher: String?
-    /// The keys in the body that are not fields of the message.
-    package internal(set) var ignored: [String] = []
-    /// The unpacked body.
-    package internal(set) var contents: [UInt8] = []
 
     /// The disposition that only sends a reply.
     package func reply(_ body: some Encodable) -> Disposition { .done(replies: Reply.to(delivery, body)) }
@@ -30,7 +26,7 @@ package struct Received<Message: Sendable>: Sendable {
 
 /// The broker logins that have sent a command.
 package protocol KnownLogins: Sendable {
-    /// Records the logins of a batch of commands, before they are handled.
+    /// Records the logins of a batch of commands, and looks up their unverified names, before they are handled.
     func note(_ batch: [Delivery]) async throws
     func contains(_ name: String) -> Bool
 }

@@ -94,5 +94,5 @@ extension Subscription {
 }
 
 extension Route {
-    func leads(to queue: String) -> Bool { queues.contains(queue) || named?.queue == queue }
+    func leads(to queue: String) -> Bool { queues.contains(queue) || named?.queue == queue || formerQueue == queue }
 }

@@ -15,45 +15,29 @@ extension TypedRoute {
     ) -> ValidationResult<Message> {
         let delivery = delivery.checkingReplyAddress(publisher: publisher, logins: logins)
         do throws(CommandError) {
-            let decoded = try unpackAndRead(delivery.body)
-            var received = Received(decoded.message, delivery, publisher: publisher, logins: logins)
-            received.ignored = decoded.ignored
-            received.contents = decoded.body
-            return .valid(received)
+            return .valid(Received(try unpackAndRead(delivery.body), delivery, publisher: publisher, logins: logins))
         } catch {
             return .refused(route.refuse(delivery, error))
         }
     }
 
-    private typealias Decoded = (message: Message, ignored: [String], body: [UInt8])
-
-    /// Decodes a body, unpacking it if the sender's library has packed it.
-    private func unpackAndRead(_ body: [UInt8]) throws(CommandError) -> Decoded {
-        let plain: Decoded
+    /// Decodes a body, unpacking it if the sender's library has packed it. An envelope is never a valid message,
+    /// because its members are unknown fields.
+    private func unpackAndRead(_ body: [UInt8]) throws(CommandError) -> Message {
         do throws(CommandError) {
-            plain = try decodeBody(body)
+            return try decode(body)
         } catch {
             guard let contents = Unpacking.command(in: body) else { throw error }
-            return try decodeBody(contents)
+            return try decode(contents)
         }
-        // A body that decodes with ignored fields may still be an envelope around the real message.
-        guard !plain.ignored.isEmpty, mayBeAnEnvelope, let contents = Unpacking.command(in: body) else { return plain }
-        return try decodeBody(contents)
     }
 
-    /// Whether an envelope could itself decode as a valid message. That is assumed for all queries, and is true for
-    /// commands without a required field.
-    private var mayBeAnEnvelope: Bool { route.kind == .query || (try? read(emptyObject)) != nil }
-
-    private func decodeBody(_ body: [UInt8]) throws(CommandError) -> Decoded {
+    private func decode(_ body: [UInt8]) throws(CommandError) -> Message {
         // PHP encodes an empty associative array as `[]`, so a query with that body counts as `{}`.
-        let body = route.kind == .query && body.lazy.filter({ $0 > 0x20 }).elementsEqual("[]".utf8) ? emptyObject : body
-        let message = try read(body)
-        return (message, try route.kind.ignoredFields(in: body, readAs: message, key: route.key), body)
+        let isEmptyList = route.kind == .query && body.lazy.filter { $0 > 0x20 }.elementsEqual("[]".utf8)
+        return try read(isEmptyList ? Array("{}".utf8) : body)
     }
 }
-
-private let emptyObject = Array("{}".utf8)
 
 extension Route {
     func refuse(_ delivery: Delivery, _ refusal: CommandReply) -> Disposition {

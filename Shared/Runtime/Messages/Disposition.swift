@@ -42,12 +42,13 @@ extension Disposition {
         .deadLetter(reason: DeadLetterReason.unknownCommand, detail: "routing key '\(delivery.routingKey)'")
     }
 
-    /// Replies to a command. A refused command without a `reply_to` becomes a dead letter, because its sender cannot be
-    /// told.
+    /// Replies to a command. A refused command becomes a dead letter if its sender cannot be told, because it has no
+    /// `reply_to` or the reply cannot be delivered there.
     package static func reply(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
-        guard let code = reply.rawCode, delivery.message.replyTo?.isEmpty != false else {
-            return .done(replies: Reply.to(delivery, reply))
-        }
-        return .deadLetter(reason: code, detail: reply.detail ?? "")
+        var replies = Reply.to(delivery, reply)
+        guard let code = reply.code else { return .done(replies: replies) }
+        if replies.isEmpty { return .deadLetter(reason: code.rawValue, detail: reply.detail ?? "") }
+        replies[0].deadLetterDetail = reply.detail ?? ""
+        return .done(replies: replies)
     }
 }

@@ -12,11 +12,14 @@ package struct Reply: Sendable {
     package let type: String
     /// The error code if the reply refuses the message; used for metrics.
     private(set) var refusal: String?
+    /// The explanation of a refusal that must not be lost: the command becomes a dead letter if the reply cannot be
+    /// delivered.
+    var deadLetterDetail: String?
 
     /// The reply to a message, in an array that is empty if the message has no `reply_to`.
     /// - Parameter asked: the query's original routing key, if the query was forwarded with another key.
     package static func to(_ query: Delivery, _ body: some Encodable, asked: String? = nil) -> [Reply] {
-        to(query, json: JSON.encode(body), refusal: (body as? CommandReply)?.rawCode, asked: asked)
+        to(query, json: JSON.encode(body), refusal: (body as? CommandReply)?.code?.rawValue, asked: asked)
     }
 
     /// The reply with an encoded body, which is evaluated only if the message has a `reply_to`.

@@ -18,13 +18,17 @@ package struct ReplyAddress: Sendable {
         guard let replyTo = message.replyTo, !replyTo.isEmpty else { return nil }
         // The message id is useless to the sender if a service has set it. That applies to a forwarded query, and to a
         // stored message that had no id.
-        let isGenerated = message.headers[FailureHeader.generatedID] != nil
         var isForwarded: Bool { RouteTable.find(delivery.routingKey)?.route.senders.isEmpty == true }
-        let usesMessageID = message.correlationID?.isEmpty != false && !isGenerated && !isForwarded
+        let usesMessageID = message.correlationID?.isEmpty != false && delivery.hasOwnID && !isForwarded
         self.init(replyTo: replyTo, correlationID: (usesMessageID ? message.messageID : nil) ?? message.correlationID)
     }
 
     package func reply(type: String, body: [UInt8], causedBy delivery: Delivery) -> Reply {
         Reply(to: replyTo, correlationID: correlationID, traceparent: delivery.traceparent, type: type, body: body)
     }
+}
+
+extension Delivery {
+    /// False if a service has generated the `message_id`, because the sender had set none.
+    package var hasOwnID: Bool { message.headers[FailureHeader.generatedID] == nil }
 }

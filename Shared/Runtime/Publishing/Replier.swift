@@ -29,21 +29,27 @@ package final class Replier: Sendable {
 
     /// Queues replies for sending, and returns immediately.
     package func send(_ replies: [Reply]) {
-        for reply in replies {
-            if service.topology.topology.owns(queue: reply.address) {
-                drop(to: reply.address, "reply_to names one of Caramelo's queues")
-            } else if reply.address.utf8.count > 255 {
-                drop(to: reply.address, "reply_to is longer than 255 bytes")
-            } else {
-                enqueue(reply.publication(by: service.name))
-            }
+        for reply in replies { send(reply, else: nil) }
+    }
+
+    /// Queues a reply, and publishes the fallback if the reply is dropped.
+    func send(_ reply: Reply, else fallback: WaitingReplies.Fallback?) {
+        if service.topology.topology.owns(queue: reply.address) {
+            drop(to: reply.address, "reply_to names one of Caramelo's queues", fallback)
+        } else if reply.address.utf8.count > 255 {
+            drop(to: reply.address, "reply_to is longer than 255 bytes", fallback)
+        } else {
+            enqueue(reply.publication(by: service.name), else: fallback)
         }
     }
 
-    /// Queues a reply, or a query that is forwarded to the service that will reply.
-    func enqueue(_ message: Publication) {
-        let (isFirst, dropped) = waiting.withLock { $0.add(message) }
-        for _ in 0..<dropped { service.telemetry.replyDropped("overflow") }
+    /// Queues a reply, a fallback, or a query that is forwarded to the service that will reply.
+    func enqueue(_ message: Publication, else fallback: WaitingReplies.Fallback? = nil) {
+        let (isFirst, dropped) = waiting.withLock { $0.add(.init(publication: message, fallback: fallback)) }
+        for entry in dropped {
+            service.telemetry.replyDropped("overflow")
+            if let fallback = entry.fallback { enqueue(fallback.publication()) }
+        }
         guard isFirst else { return }
         let address = message.routingKey
         let connection = Reply.isDirect(address) ? direct : toQueues
@@ -74,11 +80,11 @@ package final class Replier: Sendable {
     /// Publishes a batch of replies. Replies that the broker refuses or returns are dropped. Replies that are lost with
     /// a connection are repeated once.
     private func publish(
-        _ batch: [Publication], to address: String, on connection: BrokerConnection<ChannelPoolRole>
+        _ batch: [WaitingReplies.Entry], to address: String, on connection: BrokerConnection<ChannelPoolRole>
     ) async {
         var remaining = batch
         var mayRepeat = true
-        while !remaining.isEmpty, let unconfirmed = try? await connection.publish(remaining) {
+        while !remaining.isEmpty, let unconfirmed = try? await connection.publish(remaining.map(\.publication)) {
             var loss: AMQPError?
             for case .lost(let error?) in unconfirmed.map(\.reason) { loss = error }
             // Only a missing permission affects the service's health. Other failures may be caused by the reply
@@ -89,15 +95,16 @@ package final class Replier: Sendable {
             let mayRepeatAfterError = mayRepeat && !isMalformed
             let repeats = loss == nil || mayRepeatAfterError
             for failure in unconfirmed where !(failure.reason.isLoss && repeats) {
-                drop(to: address, loss?.description ?? failure.reason.description)
+                drop(to: address, loss?.description ?? failure.reason.description, remaining[failure.index].fallback)
             }
             remaining = repeats ? unconfirmed.filter(\.reason.isLoss).map { remaining[$0.index] } : []
             if loss != nil { mayRepeat = false }
         }
     }
 
-    private func drop(to address: String, _ reason: String) {
+    private func drop(to address: String, _ reason: String, _ fallback: WaitingReplies.Fallback?) {
         service.telemetry.replyDropped("address")
         service.logger.info("reply dropped", metadata: ["reply_to": "\(address)", "error": "\(reason)"])
+        if let fallback { enqueue(fallback.publication()) }
     }
 }

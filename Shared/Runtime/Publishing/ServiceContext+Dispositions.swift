@@ -13,7 +13,7 @@ extension ServiceContext {
         PublisherTelemetry.shared.record(disposition, on: delivery)
         switch disposition {
         case .done(let publishing, let replies):
-            replier.send(replies)
+            for reply in replies { replier.send(reply, else: isQuery ? nil : fallback(for: reply, to: delivery)) }
             if isQuery, publishing.allSatisfy({ $0.message.replyTo != nil }) {
                 // Forwarded queries are sent best effort, like replies. Waiting for their confirms would block the
                 // other queries.
@@ -36,11 +36,24 @@ extension ServiceContext {
             return [outgoing]
         case .deadLetter(let reason, let detail, let replies):
             replier.send(replies)
+            if !isQuery { return [deadLetter(of: delivery, reason: reason, detail: detail)] }
             log(delivery, reason, detail)
-            if isQuery { return [] }
-            telemetry.deadLettered(delivery.queue, reason)
-            return [delivery.deadLetter(reason: reason, detail: detail, by: name)]
+            return []
         }
+    }
+
+    /// The dead letter that takes the place of an undeliverable refusal; nil for any other reply.
+    private func fallback(for reply: Reply, to delivery: Delivery) -> WaitingReplies.Fallback? {
+        guard let reason = reply.refusal, let detail = reply.deadLetterDetail else { return nil }
+        return WaitingReplies.Fallback(size: delivery.body.count) {
+            deadLetter(of: delivery, reason: reason, detail: detail).publication(by: name)
+        }
+    }
+
+    private func deadLetter(of delivery: Delivery, reason: String, detail: String) -> OutgoingMessage {
+        log(delivery, reason, detail)
+        telemetry.deadLettered(delivery.queue, reason)
+        return delivery.deadLetter(reason: reason, detail: detail, by: name)
     }
 
     /// Logs and counts a failed attempt of a message from a ``MessageStore``. The service retries such a message by

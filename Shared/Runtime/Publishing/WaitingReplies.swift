@@ -8,9 +8,23 @@ struct WaitingReplies {
     /// queries.
     private static let stallTime = Duration.milliseconds(500)
 
+    /// The message to publish instead of a reply that cannot be delivered.
+    struct Fallback: Sendable {
+        /// The number of bytes that `publication` retains.
+        let size: Int
+        let publication: @Sendable () -> Publication
+    }
+
+    struct Entry: Sendable {
+        let publication: Publication
+        var fallback: Fallback?
+
+        var size: Int { publication.message.body.count + (fallback?.size ?? 0) }
+    }
+
     /// The replies for one address. It exists from the address's first reply until the last batch has been sent.
     private struct Backlog {
-        var replies: [Publication] = []
+        var replies: [Entry] = []
         var bytes = 0
         var batchStart: ContinuousClock.Instant
     }
@@ -32,25 +46,26 @@ struct WaitingReplies {
 
     /// Adds a reply. If the limits are exceeded, the newest replies of the address with the largest backlog are
     /// dropped.
-    /// - Returns: whether the caller must start a task that sends to this address, and the number of dropped replies.
-    mutating func add(_ reply: Publication) -> (isFirst: Bool, dropped: Int) {
-        let isFirst = backlogs[reply.routingKey] == nil
-        backlogs[reply.routingKey, default: Backlog(batchStart: .now)].replies.append(reply)
-        backlogs[reply.routingKey]?.bytes += reply.message.body.count
+    /// - Returns: whether the caller must start a task that sends to this address, and the dropped replies.
+    mutating func add(_ reply: Entry) -> (isFirst: Bool, dropped: [Entry]) {
+        let address = reply.publication.routingKey
+        let isFirst = backlogs[address] == nil
+        backlogs[address, default: Backlog(batchStart: .now)].replies.append(reply)
+        backlogs[address]?.bytes += reply.size
         count += 1
-        bytes += reply.message.body.count
-        var dropped = 0
+        bytes += reply.size
+        var dropped: [Entry] = []
         while let address = overflowingAddress, let newest = backlogs[address]?.replies.popLast() {
-            backlogs[address]?.bytes -= newest.message.body.count
+            backlogs[address]?.bytes -= newest.size
             finish([newest])
-            dropped += 1
+            dropped.append(newest)
         }
         return (isFirst, dropped)
     }
 
     /// Takes the oldest replies of an address; `nil` if no reply is waiting, in which case the sending task must end.
     /// The replies count towards the limits until ``finish(_:)`` is called.
-    mutating func nextBatch(for address: String) -> [Publication]? {
+    mutating func nextBatch(for address: String) -> [Entry]? {
         let batch = Array(backlogs[address]?.replies.prefix(ChannelPoolRole.maxRoundSize) ?? [])
         guard !batch.isEmpty else {
             backlogs[address] = nil
@@ -58,14 +73,14 @@ struct WaitingReplies {
         }
         backlogs[address]?.replies.removeFirst(batch.count)
         backlogs[address]?.batchStart = .now
-        backlogs[address]?.bytes -= batch.reduce(0) { $0 + $1.message.body.count }
+        backlogs[address]?.bytes -= batch.reduce(0) { $0 + $1.size }
         return batch
     }
 
     /// Records that a batch has been sent or dropped.
-    mutating func finish(_ batch: [Publication]) {
+    mutating func finish(_ batch: [Entry]) {
         count -= batch.count
-        bytes -= batch.reduce(0) { $0 + $1.message.body.count }
+        bytes -= batch.reduce(0) { $0 + $1.size }
     }
 
     private var overflowingAddress: String? {

@@ -9,7 +9,7 @@ struct Booking: Sendable {
     var requestID: String
     var status: Status
     /// The reason for a rejection, or for a cancellation by `flight.cancel` or an exchange.
-    var reason: String?
+    var reason: BookingOutcome.Reason?
     /// The publisher that owns the booking. Nil if release 0.1 stored the booking, so that its outcomes remain
     /// byte-identical when they are published again.
     var publisher: String?

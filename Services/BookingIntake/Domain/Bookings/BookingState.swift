@@ -6,7 +6,7 @@ import CarameloContract
 ///                     ▲
 ///     pending ──▶ confirmed ──▶ flown
 ///        │            │           │
-///        ▼            ▼           │ (operators only)
+///        ▼            ▼           │ (operators, with force)
 ///     rejected    cancelled ◀─────┘
 ///
 /// A decided booking can also be erased. It then has two states, and both must allow an action.
@@ -24,8 +24,8 @@ enum BookingState: Equatable, Sendable {
 
     enum Action: CaseIterable, Sendable {
         case cancel
-        /// `trip.cancel`, which never cancels a flown booking.
-        case cancelUnflown
+        /// A cancellation with `force`, which lets the airline refund a flown booking.
+        case cancelByForce
         case exchange
         /// Any `booking.change`, even if it sets only the current values.
         case change
@@ -51,17 +51,16 @@ enum BookingState: Equatable, Sendable {
     func permits(_ action: Action, isPublisher: Bool) -> Permission {
         switch (self, action) {
         // The cancellation is stored, and applied directly after the confirmation.
-        case (.pending, .cancel), (.pending, .cancelUnflown): .allowed
-        case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is still pending"))
+        case (.pending, .cancel), (.pending, .cancelByForce): .allowed
         case (.pending, _): .deferred
 
         case (.confirmed, _): .allowed
 
-        case (.flown, .changeFlight), (.flown, .cancelUnflown), (.flown, .exchange): Self.departed
-        case (.flown, .cancel), (.flown, .changeName), (.flown, .rebook): isPublisher ? Self.departed : .allowed
+        case (.flown, .changeFlight), (.flown, .cancel), (.flown, .exchange): Self.departed
+        case (.flown, .cancelByForce), (.flown, .changeName), (.flown, .rebook): isPublisher ? Self.departed : .allowed
         case (.flown, .change), (.flown, .changeContact), (.flown, .comment), (.flown, .resend): .allowed
 
-        case (.cancelled, .cancel), (.cancelled, .cancelUnflown), (.cancelled, .resend): .allowed
+        case (.cancelled, .cancel), (.cancelled, .cancelByForce), (.cancelled, .resend): .allowed
         case (.cancelled(byAirline: true), .comment): .allowed
         case (.cancelled, _): .refused(.failed(.notConfirmed, "the booking is cancelled"))
 
@@ -74,7 +73,7 @@ enum BookingState: Equatable, Sendable {
         case (.erased, .changeName), (.erased, .changeContact), (.erased, .comment), (.erased, .resend),
             (.erased, .exchange):
             .refused(.erased)
-        case (.erased, .cancel), (.erased, .cancelUnflown): .allowed
+        case (.erased, .cancel), (.erased, .cancelByForce): .allowed
         case (.erased, .change), (.erased, .changeFlight), (.erased, .rebook): .allowed
         }
     }
@@ -99,7 +98,7 @@ extension Booking {
         case .rejected: return [.rejected] + erased
         case .cancelled:
             if let replacedBy { return erased + [.replaced(by: replacedBy)] }
-            return erased + [.cancelled(byAirline: reason == BookingOutcome.Reason.flightCancelled.rawValue)]
+            return erased + [.cancelled(byAirline: reason == .flightCancelled)]
         // A cancellation that arrived while the booking was pending is about to be applied.
         case .confirmed where cancelRequested: return erased + [.cancelled(byAirline: false)]
         case .confirmed: return erased + [hasDeparted ? .flown : .confirmed]

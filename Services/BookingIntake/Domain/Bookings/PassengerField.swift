@@ -42,7 +42,8 @@ struct PassengerField: Sendable {
             isPublished: false, inRequest: { $0.phone }, inChange: \.phone, inDetails: \.phone, inOutcome: \.phone),
         PassengerField(
             column: "language", revisionColumn: "language_revision", action: .change, isPersonal: false,
-            isPublished: true, inRequest: { $0.language }, inChange: \.language, inDetails: \.language,
+            isPublished: true, inRequest: { $0.language == PassengerLanguage.ofInstallation ? nil : $0.language },
+            inChange: \.language, inDetails: \.language,
             inOutcome: \.language),
     ]
 

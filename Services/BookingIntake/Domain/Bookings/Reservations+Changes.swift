@@ -24,6 +24,9 @@ extension Reservations {
     ) throws(DecisionError) -> [Change] {
         if command.passengerName != nil { try bookings.map(\.booking).requireOneName() }
         let outdated = bookings.flatMap { $0.earlier.revisions.fields(atOrAbove: command.revision) }
+        for (booking, earlier) in bookings where command.reusesRevision(of: booking, after: earlier) {
+            throw .refused(.revisionReused)
+        }
         var changes: [Change] = []
         for (booking, var earlier) in bookings {
             earlier.superseded.formUnion(outdated)
@@ -49,12 +52,12 @@ extension Reservations {
                 continue
             }
             change.values[field] = value
-            let former = booking.details[field]
-            let differs = field.action == .changeFlight ? !booking.isOnFlight(value) : value != former
-            if differs { change.before[field] = former ?? "" }
+            if !booking.has(value, in: field) { change.before[field] = booking.details[field] ?? "" }
         }
         let actions = change.before.fields.map { $0.action == .changeFlight ? move : $0.action }
         try requireAllowed([.change] + actions, on: booking, by: publisher)
+        let problems = command.unchangeableValues(differingFrom: booking)
+        guard problems.isEmpty else { throw .refused(.invalid(problems)) }
         if change.values.fields.isEmpty { return nil }
         // Only a new e-mail address is validated, because publishers also send the fields that have not changed.
         if change.before.email != nil, let email = change.values.email, !AddressSyntax.isUsable(email) {
@@ -73,13 +76,13 @@ extension Reservations {
         if booking.isRecord { throw .refused(.failed(.notConfirmed, "a booking of another system has no flight")) }
         let (current, new) = (seats[booking.flightID]?.stored, seats[flightID])
         let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)
-        if let refusal = demand.refusal(by: new) { throw .refused(refusal.reply(about: flightID)) }
+        if let refusal = demand.refusal(by: new) { throw .refused(.failed(refusal, about: flightID)) }
         // A change keeps the original price. Without this check, a publisher could book a cheap flight and then move
         // the booking to an expensive flight.
         if !isByAirline, let new, let paid = booking.fare {
             let eitherHasOwnFare = new.stored.hasOwnFare || current?.hasOwnFare == true
             if eitherHasOwnFare, new.fare.price().total > paid.price().total {
-                throw .refused(SaleRefusal.priceChanged.reply(about: flightID))
+                throw .refused(.failed(.priceChanged, about: flightID))
             }
         }
         seats.takeSeat(on: flightID)
@@ -87,6 +90,37 @@ extension Reservations {
     }
 }
 
+extension BookingChange {
+    /// Whether the change has the stored revision of a field, but another value.
+    fileprivate func reusesRevision(of booking: Booking, after earlier: EarlierEdits) -> Bool {
+        guard let revision else { return false }
+        return PassengerField.all.contains { field in
+            guard let value = self[keyPath: field.inChange], !earlier.superseded.contains(field.name) else {
+                return false
+            }
+            return earlier.revisions.values[field.name] == revision && !booking.has(value, in: field)
+        }
+    }
+
+    /// The problems of the values that only an exchange could change.
+    fileprivate func unchangeableValues(differingFrom booking: Booking) -> [Problem] {
+        let differences: KeyValuePairs = [
+            "passenger_age": passengerAge != nil && passengerAge != booking.passengerAge,
+            "destination": destination != nil && destination != booking.destination,
+            "has_pet": hasPet != nil && hasPet != booking.hasPet,
+            "has_promotion": hasPromotion != nil && hasPromotion != booking.hasPromotion,
+        ]
+        return differences.filter(\.value).map {
+            Problem(field: $0.key, problem: "differs from the booking: use trip.exchange", code: .notAllowed)
+        }
+    }
+}
+
 extension Booking {
+    /// Whether a field already has this value. An empty value equals no value.
+    fileprivate func has(_ value: String, in field: PassengerField) -> Bool {
+        field.action == .changeFlight ? isOnFlight(value) : value == details[field] ?? ""
+    }
+
     func isOnFlight(_ id: String) -> Bool { flightID.map(StoredKey.init) == StoredKey(id) }
 }

@@ -18,7 +18,7 @@ struct Rebooking {
         let demand = SeatDemand(
             destination: flight.stored.destination, origin: flight.stored.origin, seats: 0, isByAirline: true)
         for id in command.alternatives {
-            if let refusal = demand.refusal(by: seats[id]) { throw refusal.reply(about: id) }
+            if let refusal = demand.refusal(by: seats[id]) { throw .failed(refusal, about: id) }
         }
         let targets = command.alternatives.compactMap { seats[$0] }
         let shares = FlightCancel.share(targets.map(\.free), among: passengers) {

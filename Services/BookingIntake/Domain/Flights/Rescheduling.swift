@@ -6,14 +6,16 @@ extension FlightSchedule {
         if flight?.isCancelled == true {
             return .failed(.flightCancelled, "the flight was cancelled: schedule another one")
         }
-        if !isDestinationKnown { return .failed(.unknownDestination, "'\(destination)' is not registered") }
+        if let destination, !isDestinationKnown {
+            return .failed(.unknownDestination, "'\(destination)' is not registered")
+        }
         guard let flight else { return nil }
         let taken = flight.taken + flight.held
         let state = flight.held > 0 ? "taken or held" : "taken"
-        if seats < taken {
+        if let seats, seats < taken {
             return .failed(.seatsBelowTaken, "\(taken) \(taken == 1 ? "seat is" : "seats are") \(state)")
         }
-        if taken > 0, flight.stored.destination != destination {
+        if taken > 0, let destination, flight.stored.destination != destination {
             return .failed(.seatsTaken, "seats to '\(flight.stored.destination)' are \(state): \(taken)")
         }
         if taken > 0, let origin = flight.stored.origin, replacesOrigin(of: flight.stored) {
@@ -26,5 +28,4 @@ extension FlightSchedule {
             ? "has departed: force is required to move it" : "has not departed: force is required to move it back"
         return .failed(.flightDeparted, "\(flightID) has passengers and \(move) by more than a day")
     }
-
 }

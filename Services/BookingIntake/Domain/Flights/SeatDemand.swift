@@ -13,7 +13,7 @@ struct SeatDemand {
     var isByAirline = false
 
     /// The reason why the flight cannot meet the demand, or nil. The contract defines the order of the checks.
-    func refusal(by flight: SeatedFlight?) -> SaleRefusal? {
+    func refusal(by flight: SeatedFlight?) -> CommandReply.Code? {
         guard let flight else { return .unknownFlight }
         if flight.isCancelled { return .flightCancelled }
         if let destination, destination != flight.stored.destination { return .wrongDestination }
@@ -25,4 +25,9 @@ struct SeatDemand {
         let available = isHeld ? flight.stored.seats - flight.taken : flight.free
         return available >= seats ? nil : .flightFull
     }
+}
+
+extension CommandReply {
+    /// The refusal of a command that names this flight.
+    static func failed(_ code: Code, about flightID: String) -> CommandReply { .failed(code, "\(flightID): \(code)") }
 }

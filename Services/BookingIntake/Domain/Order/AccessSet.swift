@@ -14,7 +14,7 @@ struct AccessSet: Sendable {
         /// the booking's own flight.
         case exchanged(for: [String?])
         /// The command registers or changes a flight. A new departure time affects all bookings on the flight.
-        case scheduled(flight: String, departure: Timestamp)
+        case scheduled(flight: String, departure: Timestamp?)
         /// The command moves the passengers of a flight to other flights, or cancels their bookings.
         case vacated(flight: String, to: [String])
     }

@@ -16,6 +16,13 @@ extension Booking {
         fare.price(hasPet: hasPet ?? false, hasPromotion: hasPromotion ?? false)
     }
 
+    /// Whether the customer has agreed to a price: exactly the request's `expected_total`, and otherwise at most the
+    /// price of the hold that the request names.
+    func hasAgreed(to price: Price, heldFare: FareAmounts?) -> Bool {
+        if let promisedTotal { return price.total == promisedTotal }
+        return heldFare.map { price.total <= self.price(at: $0).total } ?? true
+    }
+
     /// The price at which the booking must be confirmed, whatever pricing calculates; nil without a promised total.
     var promisedPrice: Price? {
         guard let promisedTotal, let fare else { return nil }

@@ -16,11 +16,28 @@ struct Hold {
     let contentHash: Int
     let reply: Answer<HoldAnswer>
 
-    /// False if the hold was granted for other flights only.
-    func mayInclude(_ flight: StoredKey) -> Bool {
-        guard case .answered(let granted) = reply else { return true }
-        return granted.flights.contains { StoredKey($0.flightID) == flight }
+    /// The amounts at which the hold was granted for a flight; nil if it was refused, or is for other flights.
+    func fare(on flight: StoredKey) -> FareAmounts? {
+        guard case .answered(let granted) = reply else { return nil }
+        return granted.flights.first { StoredKey($0.flightID) == flight }
+            .map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: $0.petTax) }
     }
+}
+
+/// Identifies a passenger among those who have used a hold, so that a request that is sent again under new ids does not
+/// take a second seat. Namesakes differ in their age or their address.
+struct HoldUser: Hashable {
+    private let name: [String]
+    private let age: Int?
+    private let email: String?
+
+    init(name: String?, age: Int?, email: String?) {
+        self.name = (name ?? "").split(whereSeparator: \.isWhitespace).map { Text.folded(String($0)) }
+        self.age = age
+        self.email = email?.lowercased()
+    }
+
+    init(_ booking: Booking) { self.init(name: booking.passengerName, age: booking.passengerAge, email: booking.email) }
 }
 
 /// The seats of a valid hold on one flight.

@@ -14,10 +14,11 @@ struct HoldBatch {
     private(set) var new: [Hold] = []
 
     mutating func decide(_ hold: SeatHold, as key: HoldKey) -> Answer<HoldAnswer> {
-        if let earlier = known[key] {
-            if [hold.contentHash, Hold.anyContents].contains(earlier.contentHash) { return earlier.reply }
-            return .failed(.failed(.requestIDReused, "another hold has used this hold_id before"))
+        if let earlier = known[key], [hold.contentHash, Hold.anyContents].contains(earlier.contentHash) {
+            return earlier.reply
         }
+        if !hold.problems.isEmpty { return .failed(.invalid(hold.problems)) }
+        if known[key] != nil { return .failed(.failed(.requestIDReused, "another hold has used this hold_id before")) }
         let seconds = hold.seconds ?? min(SeatHold.defaultSeconds, settings.maxHoldSeconds)
         guard seconds <= settings.maxHoldSeconds else {
             let problem = "must be an integer from 1 to \(settings.maxHoldSeconds)"
@@ -37,7 +38,7 @@ struct HoldBatch {
         for leg in legs {
             let flight = flights[StoredKey(leg.flightID)]
             if let refusal = SeatDemand(seats: leg.seats).refusal(by: flight) {
-                return .failed(refusal.reply(about: leg.flightID))
+                return .failed(.failed(refusal, about: leg.flightID))
             }
             if let flight {
                 var held = HoldAnswer.Leg(
@@ -50,7 +51,7 @@ struct HoldBatch {
         }
         let total = legs.reduce(held[publisher, default: 0]) { $0 + $1.seats }
         guard total <= settings.maxHeldSeats else {
-            return .failed(.refused(.tooManyHolds, "a publisher can hold at most \(settings.maxHeldSeats) seats"))
+            return .failed(.failed(.tooManyHolds, "a publisher can hold at most \(settings.maxHeldSeats) seats"))
         }
         held[publisher] = total
         for leg in legs { flights[StoredKey(leg.flightID)]?.held += leg.seats }

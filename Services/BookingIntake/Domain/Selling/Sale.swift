@@ -2,15 +2,24 @@ import CarameloContract
 
 /// The values that are stored when a booking is rejected.
 struct Rejection {
-    let reason: String?
-    /// The actual price, if it differs from the request's `expected_total`.
+    let reason: BookingOutcome.Reason?
+    var problems: [Problem] = []
+    /// The actual price, if it is not the agreed price.
     var currentTotal: Int?
     /// Whether the passenger gets no mail about the rejection.
     var isUnmailed = false
 }
 
 extension Rejection {
-    init(_ refusal: SaleRefusal) { self.init(reason: refusal.rawValue) }
+    /// Without a hold or an `expected_total`, nothing says which price the customer has accepted.
+    fileprivate static let unknownHold = Rejection(
+        reason: .invalidRequest,
+        problems: [
+            Problem(
+                field: "hold_id",
+                problem: "names no hold of this publisher on this flight, so the request needs an expected_total",
+                code: .notAllowed)
+        ])
 }
 
 /// Assigns seats and fares to new bookings in memory, and rejects the bookings that cannot be sold.
@@ -36,8 +45,12 @@ struct Sale {
     var seats: SeatInventory
     /// The valid holds that the requests name.
     var holds: [HeldSeats.Key: HeldSeats] = [:]
-    /// The named holds that their publisher does not have for the request's flight, not even as expired holds.
-    var unknownHolds: Set<HeldSeats.Key> = []
+    /// The amounts of the named holds that have expired, or were released or used up.
+    var endedHolds: [HeldSeats.Key: FareAmounts] = [:]
+    /// The passengers who have already booked with each named hold.
+    var holdUsers: [HeldSeats.Key: Set<HoldUser>] = [:]
+    /// The hold that each booked request has named, by booking number.
+    private(set) var holdUses: [Int: HeldSeats.Key] = [:]
     /// The rejected requests, by booking number.
     private(set) var rejections: [Int: Rejection] = [:]
     /// The prices that are held or differ from the destination's price, by booking number.
@@ -61,11 +74,15 @@ struct Sale {
             let isHeld = prices.removeValue(forKey: request.booking.number)?.hold != nil
             seats.freeSeat(on: request.booking.flightID, isHeld: isHeld)
             if isHeld, let key = request.hold { holds[key]?.used -= 1 }
-            rejections[request.booking.number] = Rejection(reason: BookingOutcome.Reason.group.rawValue)
+            if let key = holdUses.removeValue(forKey: request.booking.number) {
+                holdUsers[key]?.remove(HoldUser(request.booking))
+            }
+            rejections[request.booking.number] = Rejection(reason: .group)
         }
-        // If a price has changed, the shop shows the new price to the customer, so a mail about the rejection would
-        // only confuse.
-        if party.contains(where: { rejections[$0.booking.number]?.currentTotal != nil }) { omitMails(to: party) }
+        // A mail about these rejections would only confuse: the shop shows the new price to the customer, and a
+        // passenger who has used the hold has a booking.
+        let reasons = party.map { rejections[$0.booking.number]?.reason }
+        if reasons.contains(.priceChanged) || reasons.contains(.holdUsed) { omitMails(to: party) }
         return false
     }
 
@@ -82,14 +99,6 @@ struct Sale {
         return false
     }
 
-    /// The fields of a group or an exchange that name an unknown hold, for the reply's `ignored`.
-    func ignoredFields(of party: [Request]) -> [String] {
-        party.enumerated().compactMap { index, request in
-            guard let hold = request.hold, unknownHolds.contains(hold) else { return nil }
-            return "requests[\(index)].hold_id"
-        }
-    }
-
     private mutating func omitMails(to party: [Request]) {
         for booking in party.map(\.booking) {
             rejections[booking.number, default: Rejection(reason: booking.reason)].isUnmailed = true
@@ -100,21 +109,30 @@ struct Sale {
     /// - Returns: the rejection, or nil on success.
     private mutating func takeSeat(for request: Request) -> Rejection? {
         let booking = request.booking
-        guard let destinationFare = booking.fare else {
-            return Rejection(reason: BookingOutcome.Reason.unknownDestination.rawValue)
-        }
+        guard let destinationFare = booking.fare else { return Rejection(reason: .unknownDestination) }
         let flight = seats[booking.flightID]
         let namedHold = request.hold.flatMap { holds[$0] }
         let hold = namedHold.flatMap { $0.remaining > 0 ? $0 : nil }
+        let heldFare = namedHold?.fare ?? request.hold.flatMap { endedHolds[$0] }
+        if let key = request.hold {
+            if heldFare == nil, booking.promisedTotal == nil { return .unknownHold }
+            if holdUsers[key]?.contains(HoldUser(booking)) == true { return Rejection(reason: .holdUsed) }
+        }
         let kept = request.keptFare.map {
             FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: destinationFare.petTax)
         }
         let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil)
-        if booking.flightID != nil, kept == nil, let refusal = demand.refusal(by: flight) { return Rejection(refusal) }
+        if booking.flightID != nil, kept == nil, let refusal = demand.refusal(by: flight) {
+            return Rejection(reason: .init(refusal))
+        }
         let price = booking.price(
             at: kept ?? .chosen(destination: destinationFare, flight: flight?.stored, held: hold?.fare))
-        if let expected = booking.promisedTotal, expected != price.total {
-            return Rejection(reason: SaleRefusal.priceChanged.rawValue, currentTotal: price.total)
+        guard booking.hasAgreed(to: price, heldFare: heldFare) else {
+            return Rejection(reason: .priceChanged, currentTotal: price.total)
+        }
+        if let key = request.hold, heldFare != nil {
+            holdUsers[key, default: []].insert(HoldUser(booking))
+            holdUses[booking.number] = key
         }
         seats.takeSeat(on: booking.flightID, isHeld: demand.isHeld)
         if demand.isHeld, let key = request.hold { holds[key]?.used += 1 }

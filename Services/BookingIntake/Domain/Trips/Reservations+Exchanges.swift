@@ -9,7 +9,7 @@ extension Reservations {
         let replaced = try find(exchange.requests.map { .booking($0.replaces) }, for: publisher)
         try replaced.requireOneTrip(namedIn: "requests")
         for booking in replaced { try requireAllowed([.exchange], on: booking, by: publisher) }
-        let pairs = zip(replaced, exchange.requests).map { ($0, $1.request.continuing($0.details)) }
+        let pairs = zip(replaced, exchange.requests).map { ($0, $1.request.continuing($0)) }
         guard exchange.keepsFare else { return pairs }
         let problems = pairs.enumerated().flatMap { index, pair in
             pair.0.problemsWithKeptFare(in: pair.1.contents).map { field, problem in
@@ -18,6 +18,13 @@ extension Reservations {
         }
         guard problems.isEmpty else { throw .refused(.invalid(problems)) }
         return pairs
+    }
+}
+
+extension ReceivedRequest {
+    /// Returns the request with its omitted values taken from the booking that it replaces.
+    func continuing(_ former: Booking) -> ReceivedRequest {
+        continuing(former.details, hasPet: former.hasPet, hasPromotion: former.hasPromotion)
     }
 }
 

@@ -16,6 +16,8 @@ struct CommandResult: Sendable {
     var changes: [BookingChanged] = []
     /// The bookings that the command has requested, whether accepted or rejected.
     var requested: [StoredBooking] = []
+    /// The number of the booking whose mail is sent again.
+    var resent: Int?
     /// The reply to an exchange. It is deferred while bookings in ``requested`` are waiting for their prices.
     var exchange: ExchangeAnswer?
     /// Replies to the senders of other commands. Like all replies they are best-effort, and are therefore not stored.
@@ -33,6 +35,9 @@ struct CommandResult: Sendable {
 
     init(_ reply: CommandReply? = nil) { self.reply = reply }
 
+    /// Whether the command was not executed, because it was invalid.
+    var isEmpty: Bool { reply == nil && exchange == nil && erasure == nil && failure == nil }
+
     init(failure reason: String, _ detail: String) {
         failure = Failure(reason: reason, detail: String(detail.filter { $0 != "\0" }.prefix(500)))
     }
@@ -49,6 +54,7 @@ struct StoredResult: Codable, Sendable {
     private var settled: [Int] = []
     private var changes: [ChangeID] = []
     private var requested: [Int]?
+    private var resent: Int?
     private var exchange: ExchangeAnswer?
     private var erasure: CustomerForgotten?
     private var failure: CommandResult.Failure?
@@ -59,6 +65,7 @@ struct StoredResult: Codable, Sendable {
         settled = result.outcomesToPublish.map(\.number)
         changes = result.changes.map(ChangeID.init)
         requested = result.requested.isEmpty ? nil : result.requested.map(\.number)
+        resent = result.resent
         exchange = result.exchange
         erasure = result.erasure
         failure = result.failure
@@ -85,6 +92,7 @@ struct StoredResult: Codable, Sendable {
         result.outcomesToPublish = try await bookings(settled)
         if !changes.isEmpty { result.changes = try await outbox.changes(changes) }
         result.requested = try await bookings(requested ?? [])
+        result.resent = resent
         result.exchange = exchange
         result.erasure = erasure
         result.failure = failure
@@ -95,7 +103,7 @@ struct StoredResult: Codable, Sendable {
 extension CommandResult {
     /// The messages and replies to publish for the command, or its dead letter.
     /// - Parameter delivery: the command, with its checked `reply_to`.
-    func disposition(on delivery: Delivery, outbox: Outbox) -> Disposition {
+    func disposition(on delivery: Delivery, outbox: Outbox) async throws -> Disposition {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
         if let reply, !reply.ok, !isHarmless { return .reply(delivery, reply) }
         let mails = TripMails(outcomesOf: outcomesToPublish, changes: changes, requested: requested)
@@ -103,6 +111,10 @@ extension CommandResult {
         messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery, mails: mails) }
         messages += mails.messages(causedBy: delivery)
         messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }
+        if let resent {
+            let bookings = try await BookingRows.select(where: "number = \(resent)", in: outbox.database)
+            messages += bookings.compactMap { $0.mailRequest(causedBy: delivery) }
+        }
         var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
         if let exchange {
             let awaitsPrices = !requested.isEmpty && exchange.bookings.contains { $0.status == .pending }

@@ -12,9 +12,9 @@ protocol OrderedCommand: Sendable {
     var received: Received<Message> { get }
 
     var accessSet: AccessSet { get }
-    /// The booking fields that the command sets. ``EditLog`` uses them to keep a late duplicate from setting them
+    /// The fields that the command sets. ``EditLog`` uses them to keep a late duplicate from setting them
     /// again.
-    var edits: [BookingEdit] { get }
+    var edits: [Edit] { get }
     /// Whether the command waits for the request of an unknown booking, which may be in another queue.
     var waitsForRequest: Bool { get }
 
@@ -27,25 +27,20 @@ protocol OrderedCommand: Sendable {
 extension OrderedCommand {
     static var key: String { route.route.key }
 
-    var edits: [BookingEdit] { [] }
+    var edits: [Edit] { [] }
     var waitsForRequest: Bool { true }
     var message: Message { received.message }
     /// The publisher's name in the routing key, if any.
     var publisher: String? { received.publisher }
     /// The message with its checked `reply_to`. Its id is the command's number in the inbox.
     var delivery: Delivery { received.delivery }
-    /// The reply `{"ok": true}`, with the ignored fields.
-    var done: CommandReply { .done.ignoring(received.ignored) }
+}
 
-    /// The result of a command whose revision is not greater than the stored revision.
-    /// - Parameter isConflict: whether the command has the stored revision, but other values. Its sender has then
-    ///   forgotten to increase the revision. Without a `reply_to`, only a dead letter can report that mistake.
-    func superseded(isConflict: Bool) -> Execution {
-        let lacksReplyTo = delivery.message.replyTo?.isEmpty ?? true
-        guard isConflict, lacksReplyTo else {
-            return .reply(.superseded.ignoring(received.ignored))
-        }
-        let detail = "this revision is stored with different values: use a higher revision, or omit it"
-        return .done(CommandResult(failure: "revision_reused", detail))
+extension OrderedCommand where Message: Encodable {
+    /// The edit of a command that sets all of its fields or none.
+    func wholeEdit(of subject: String, fields: [String]) -> Edit {
+        // The key is included, because the bodies of different commands can be equal.
+        let identity = delivery.identity(with: Array(Self.key.utf8) + JSON.encode(message))
+        return Edit(delivery: delivery, subject: subject, fields: fields, identity: identity, isWhole: true)
     }
 }

@@ -34,7 +34,7 @@ extension UnitOfWork {
                 flights += accessSet.flights(ofExchangeFor: targets, in: state)
             case .scheduled(let flight, let departure):
                 let stored = try connection.run("SELECT \(milliseconds: "departure_of(\(flight))") AS departs_ms")
-                if let former = try stored[0].optionalTime("departs_ms"), former != departure {
+                if let departure, let former = try stored[0].optionalTime("departs_ms"), former != departure {
                     try lockPassengers(of: flight, on: connection)
                 } else {
                     flights.append(flight)

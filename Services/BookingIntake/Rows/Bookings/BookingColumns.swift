@@ -58,7 +58,7 @@ extension StoredBooking {
     static let generatedColumns: PostgresStatement = """
         b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
-        b.accepted_epoch, \(.currency) AS currency
+        b.problems, b.accepted_epoch, \(.currency) AS currency
         """
 
     /// The new value of `confirmed_as` in an UPDATE of `bookings b` that changes the passenger's details.
@@ -112,7 +112,8 @@ extension Booking {
         // The table's check constraint allows the same four statuses.
         self.init(
             number: try row.int("number"), requestID: try row.string("request_id"),
-            status: Status(rawValue: try row.string("status")) ?? .pending, reason: try row.optionalString("reason"))
+            status: Status(rawValue: try row.string("status")) ?? .pending,
+            reason: try row.optionalString("reason").map(BookingOutcome.Reason.init(rawValue:)))
         if try row.optionalInt("base_fare") != nil { fare = try FareAmounts(row) }
     }
 }

@@ -22,7 +22,7 @@ final class BookingCounters: Sendable {
     }
 
     private let destinations = Locked<[String: Destination]>([:])
-    private let rejections: [String: Counter]
+    private let rejections: [BookingOutcome.Reason: Counter]
     /// These totals exist from the start. A destination's series begins with its first sale, which Prometheus does not
     /// see as an increase.
     private let allSales = Counter(label: "caramelo.all_takings.cents")
@@ -33,11 +33,9 @@ final class BookingCounters: Sendable {
     private static let maxDestinations = 50
 
     init() {
-        let reasons = Set(BookingOutcome.Reason.allCases.map(\.rawValue))
-            .union(SaleRefusal.allCases.filter(\.rejectsBookings).map(\.rawValue))
         rejections = Dictionary(
-            uniqueKeysWithValues: reasons.map { reason in
-                (reason, Counter(label: "caramelo.rejected.bookings", dimensions: [("reason", reason)]))
+            uniqueKeysWithValues: BookingOutcome.Reason.rejections.map { reason in
+                (reason, Counter(label: "caramelo.rejected.bookings", dimensions: [("reason", reason.rawValue)]))
             })
     }
 
@@ -70,7 +68,7 @@ final class BookingCounters: Sendable {
     func stored(_ booking: StoredBooking, by request: Delivery) {
         guard booking.status == .rejected, let reason = booking.reason else { return }
         rejections[reason]?.increment()
-        PublisherTelemetry.shared.recordRejection(of: request, reason: reason)
+        PublisherTelemetry.shared.recordRejection(of: request, reason: reason.rawValue)
     }
 
     private static func sums(of bookings: [StoredBooking]) -> [String: (count: Int, cents: Int)] {

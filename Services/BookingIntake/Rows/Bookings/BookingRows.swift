@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloPostgres
 
 /// Reads and rejects rows of the table `bookings`.
@@ -36,14 +37,16 @@ enum BookingRows {
         if rejections.isEmpty { return [] }
         let input = [
             InputColumn("number", "bigint", .ints(rejections.map(\.key))),
-            InputColumn("reason", "text", .texts(rejections.map(\.value.reason))),
+            InputColumn("reason", "text", .texts(rejections.map(\.value.reason?.rawValue))),
+            InputColumn("problems", "jsonb", .texts(rejections.map { StoredProblems.json($1.problems) })),
             InputColumn("current_total", "bigint", .ints(rejections.map(\.value.currentTotal))),
             InputColumn("is_unmailed", "boolean", .bools(rejections.map(\.value.isUnmailed))),
         ]
         return try returned(
             by: """
                 UPDATE bookings b SET status = 'rejected', settled_at = now(), settled_epoch = \(PostgresStatement.epoch),
-                    reason = r.reason, current_total = r.current_total, is_unmailed = r.is_unmailed
+                    reason = r.reason, current_total = r.current_total, is_unmailed = r.is_unmailed,
+                    problems = coalesce(r.problems, b.problems)
                 FROM \(input.allRows)
                 WHERE b.number = r.number AND b.number = ANY(\(rejections.map(\.key))::bigint[])
                 RETURNING \(StoredBooking.columns)

@@ -11,7 +11,7 @@ extension StoredBooking {
         case .cancelled:
             let confirmation = confirmation
             var cancelled = current.cancelled(at: cancellation?.at ?? confirmation.occurredAt)
-            cancelled.rawReason = booking.reason
+            cancelled.reason = booking.reason
             cancelled.replacedBy = booking.replacedBy
             cancelled.departsAt = cancellation?.departure
             cancelled.setRoute(cancellation?.schedule)
@@ -83,7 +83,7 @@ extension StoredBooking {
 
     private var rejection: BookingOutcome {
         var outcome = commonFields(.rejected)
-        outcome.rawReason = booking.reason
+        outcome.reason = booking.reason
         outcome.currentTotal = decision?.currentTotal
         outcome.problems = request.problems.flatMap(StoredProblems.read)
         return outcome

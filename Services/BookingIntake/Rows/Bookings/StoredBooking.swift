@@ -104,7 +104,7 @@ final class StoredBooking: Sendable {
         request = Request(
             acceptedAt: try row.time("accepted_ms"), epoch: epoch, contentHash: new.request.contentHash,
             expiresAt: contents.expiresAt, hashIncludesFieldAliases: true,
-            problems: StoredProblems.json(new.request.problems),
+            problems: try row.optionalString("problems"),
             hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID)
         decision = try row.optionalTime("settled_ms").map { Decision(at: $0, epoch: epoch) }
         cancellation = nil

@@ -15,9 +15,14 @@ enum ChangeRows {
             values.append(InputColumn(field.column, "text", .texts(changes.map { $0.values[field] })))
             values.append(InputColumn(field.revisionColumn, "bigint", .ints(changes.map { $0.revisions.values[name] })))
         }
+        let assignments = values.list { column in
+            let value: PostgresStatement = "coalesce(r.\(sql: column.name), b.\(sql: column.name))"
+            // The installation's language is stored as no language.
+            return "\(sql: column.name) = \(column.name.description == "language" ? "nullif(\(value), '')" : value)"
+        }
         return try BookingRows.returned(
             by: """
-                UPDATE bookings b SET \(values.list { "\(sql: $0.name) = coalesce(r.\(sql: $0.name), b.\(sql: $0.name))" }),
+                UPDATE bookings b SET \(assignments),
                     customer = nullif(coalesce(b.customer, b.email), coalesce(r.email, b.email)),
                     confirmed_as = \(StoredBooking.preservedDetails)
                 FROM \((values + [InputColumn("number", "bigint", .ints(numbers))]).allRows)

@@ -16,7 +16,7 @@ struct StoredChange: Sendable {
         change = try row.int("change")
         changedAt = try row.time("changed_ms")
         epoch = try row.optionalInt("epoch")
-        reason = try row.optionalString("reason").flatMap { BookingChanged.Reason(rawValue: $0) }
+        reason = try row.optionalString("reason").map(BookingChanged.Reason.init(rawValue:))
         details = try row.optionalString("details").flatMap(ChangeDetails.init(json:))
         origin = try row.optionalString("origin")
         arrivesAt = try row.optionalTime("arrives_ms")

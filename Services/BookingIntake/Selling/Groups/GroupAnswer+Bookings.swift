@@ -1,10 +1,9 @@
 import CarameloContract
 
 extension GroupAnswer {
-    init(_ groupID: String, _ bookings: [StoredBooking], ignoring names: [String]) {
+    init(_ groupID: String, _ bookings: [StoredBooking]) {
         self.init(groupID: groupID, bookings: Line.all(of: bookings))
         publisher = bookings.first?.publisher
-        if !names.isEmpty { ignored = UnknownFields.listed(names) }
     }
 }
 
@@ -24,18 +23,17 @@ extension GroupAnswer.Line {
     private init(_ booking: StoredBooking) {
         self.init(
             requestID: booking.requestID, status: booking.status.line, totalPrice: booking.decision?.totalPrice,
-            reason: nil)
+            reason: booking.reason)
         bookingNumber = booking.number
-        rawReason = booking.reason
         currentTotal = booking.decision?.currentTotal
     }
 }
 
 extension ExchangeAnswer {
     /// - Parameter groupID: the group of the trip, which rejected bookings do not have.
-    init(_ bookings: [StoredBooking], inGroup groupID: String?, trip: Trip?, ignoring names: [String]) {
+    init(_ bookings: [StoredBooking], inGroup groupID: String?, trip: Trip?) {
         self.init(
             groupID: groupID, bookings: GroupAnswer.Line.all(of: bookings),
-            brokenTrip: trip.flatMap { BrokenTrip($0, afterMoving: Set(bookings.map(\.requestID))) }, ignored: names)
+            brokenTrip: trip.flatMap { BrokenTrip($0, afterMoving: Set(bookings.map(\.requestID))) })
     }
 }

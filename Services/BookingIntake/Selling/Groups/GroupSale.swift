@@ -2,18 +2,11 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// The contents of the reply to a `booking.group`.
-struct StoredGroup: Sendable {
-    /// The bookings in their current state, in the order of the requests.
-    let bookings: [StoredBooking]
-    /// The fields of the command that had no effect.
-    let ignored: [String]
-}
-
 /// The result of storing a `booking.group`.
 enum GroupBooking: Sendable {
-    case stored(StoredGroup, isNew: Bool)
-    /// Another group has this id.
+    /// The bookings are in their current state, and in the order of the requests.
+    case stored([StoredBooking], isNew: Bool)
+    /// Another group has this id, or the command has unknown fields and is no duplicate.
     case otherContents
     /// A request id is already stored, or occurs twice in the group. Nothing was stored.
     case knownRequest
@@ -44,7 +37,7 @@ struct GroupSale: Sendable {
             let first = try await book(Array(commands[..<(commands.count / 2)]))
             return try await first + book(Array(commands[first.count...]))
         }
-        if let highest = new.values.flatMap(\.bookings).map(\.number).max() {
+        if let highest = new.values.joined().map(\.number).max() {
             database.highWaterMark.record(booking: highest)
         }
         var results: [GroupBooking?] = []
@@ -62,18 +55,18 @@ struct GroupSale: Sendable {
 
     /// Stores the groups whose ids are new, and the reply addresses of the pending groups.
     /// - Returns: the groups by delivery id; nil if a request id is known, in which case nothing was stored.
-    private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: StoredGroup]? {
+    private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: [StoredBooking]]? {
         try await database.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             connection.enqueue("SAVEPOINT before_groups")
-            let new = try insertGroups(commands, on: connection)
+            let new = try insertGroups(commands.filter(\.message.problems.isEmpty), on: connection)
             if new.isEmpty { return [:] }
             let requests = new.flatMap { command in
                 command.message.requests.map {
                     NewBooking(
-                        request: settings.validated($0), publisher: command.sender, groupID: command.message.groupID)
+                        request: $0, publisher: command.sender, groupID: command.message.groupID)
                 }
             }
-            var bookings = try Insertion.insert(requests, on: connection)
+            var bookings = try Insertion.insert(requests, settings, on: connection)
             guard bookings.count == requests.count else {
                 try connection.execute(script: "ROLLBACK TO SAVEPOINT before_groups")
                 return nil
@@ -83,18 +76,10 @@ struct GroupSale: Sendable {
             }
             GroupRows.storeMembers(new.flatMap(members), on: connection)
             let sold = try SeatSale.sell(new.map(members), logger: database.logger, on: connection)
-            for changed in sold.changed { bookings[changed.requestID] = changed }
-            var groups: [Int: StoredGroup] = [:]
-            var awaited: [AwaitedGroup] = []
-            for (command, unknownHolds) in zip(new, sold.ignored) {
-                let group = StoredGroup(bookings: members(of: command), ignored: command.ignored + unknownHolds)
-                groups[command.delivery.id] = group
-                if group.bookings.hasPending {
-                    awaited.append((command.message.groupID, command.delivery, group.ignored))
-                }
-            }
-            GroupReplies.store(awaited, on: connection)
-            return groups
+            for changed in sold { bookings[changed.requestID] = changed }
+            let awaited = new.filter { members(of: $0).hasPending }
+            GroupReplies.store(awaited.map { ($0.message.groupID, $0.delivery) }, on: connection)
+            return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
         }
     }
 
@@ -112,9 +97,9 @@ struct GroupSale: Sendable {
                 }
             }
             if bookings.hasPending {
-                GroupReplies.store([(group.groupID, command.delivery, command.ignored)], on: connection)
+                GroupReplies.store([(group.groupID, command.delivery)], on: connection)
             }
-            return .stored(StoredGroup(bookings: bookings, ignored: command.ignored), isNew: false)
+            return .stored(bookings, isNew: false)
         }
     }
 

@@ -16,19 +16,19 @@ struct Groups: Sendable {
         let group = command.message
         let delivery = command.delivery
         let bookings: [StoredBooking]
-        let ignored: [String]
         let isNew: Bool
         switch booking {
         case nil:
             return .setAside
+        case .otherContents where !group.problems.isEmpty:
+            return .reply(delivery, .invalid(group.problems))
         case .otherContents:
             return .reply(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
         case .knownRequest:
             return .reply(
                 delivery, .failed(.requestIDReused, "a request_id is repeated in the group, or is already in use"))
         case .stored(let stored, let areNew):
-            (bookings, ignored) = (stored.bookings, stored.ignored)
-            isNew = areNew
+            (bookings, isNew) = (stored, areNew)
         }
         if isNew { for booking in bookings { counters.stored(booking, by: delivery) } }
         // As for single requests: a duplicate publishes nothing, because the original does.
@@ -47,6 +47,6 @@ struct Groups: Sendable {
         return .done(
             mustPublish ? messages + mails.messages(causedBy: delivery) : [],
             replies: repliesNow
-                ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: ignored)) : [])
+                ? Reply.to(delivery, GroupAnswer(group.groupID, bookings)) : [])
     }
 }

@@ -1,9 +1,10 @@
 import CarameloPostgres
+import CarameloRuntime
 
 /// A ``Party`` without the rows of the members that the caller reads itself.
 struct PartialParty: Sendable {
     fileprivate var members: [(number: Int, booking: StoredBooking?)] = []
-    fileprivate var replyAddresses: [GroupReplyAddress] = []
+    fileprivate var replyAddresses: [ReplyAddress] = []
 }
 
 /// Locks and reads the parties of the bookings that are being confirmed.
@@ -30,7 +31,7 @@ enum PartyRows {
                 SELECT unnest(members) FROM groups WHERE \(isParty(of: batch)) EXCEPT SELECT unnest(\(batch)::bigint[])))
             """)
         let addresses = connection.enqueue(
-            "SELECT group_id, reply_to, correlation_id, ignored FROM group_askers WHERE \(isParty(of: batch))")
+            "SELECT group_id, reply_to, correlation_id FROM group_askers WHERE \(isParty(of: batch))")
         var otherMembers: [Int: StoredBooking] = [:]
         for row in try connection.rows(of: others) { otherMembers[try row.int("number")] = try StoredBooking(row) }
         var parties: [String: PartialParty] = [:]
@@ -39,7 +40,7 @@ enum PartyRows {
             parties[id, default: PartialParty()].members.append((number, otherMembers[number]))
         }
         for row in try connection.rows(of: addresses) {
-            parties[try row.string("group_id")]?.replyAddresses.append(try GroupReplyAddress(row))
+            parties[try row.string("group_id")]?.replyAddresses.append(try ReplyAddress(row))
         }
         return parties
     }

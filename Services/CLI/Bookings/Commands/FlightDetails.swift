@@ -47,7 +47,7 @@ struct FlightDetails: ParsableArguments {
 
     func apply(to command: inout FlightSchedule, at airports: FlightAirports, _ broker: Broker) async throws {
         command.origin = originUpdate
-        let day = (airports.origin.clock ?? .shown).day(of: command.departsAt)
+        let day = (airports.origin.clock ?? .shown).day(of: command.departsAt ?? .now)
         let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
         command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
         command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))

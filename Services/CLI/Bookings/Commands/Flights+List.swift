@@ -90,7 +90,7 @@ extension Flights {
             addNumber("HELD", NumberFormat.count) { $0.seatsHeld == 0 ? nil : $0.seatsHeld }
             addNumber("FREE", NumberFormat.count) { $0.seatsFree }
             addNumber("PRICE", Installation.amount) { $0.totalPrice }
-            add(.text("STATUS")) { $0.isSaleClosed ? "sale closed" : $0.rawStatus }
+            add(.text("STATUS")) { $0.isSaleClosed ? "sale closed" : $0.status?.rawValue }
             var table = Table(columns)
             for row in rows { table.add(row) }
             return table

@@ -139,9 +139,10 @@ extension Flights {
             let output = Output.standard
             let id = set.flightID
             let terms = set.terms(after: before)
-            output.line("Flight \(id.printable) \(terms.route.printable) has \(set.seats.counted("seat")).")
+            guard let departure = terms.departsAt else { return }
+            output.line("Flight \(id.printable) \(terms.route.printable) has \((terms.seats ?? 0).counted("seat")).")
             var facts = Table([.text(""), .text("")])
-            facts.add(["Departure", .init(airports.origin.inWords(set.departsAt), .bold)])
+            facts.add(["Departure", .init(airports.origin.inWords(departure), .bold)])
             var former = before?.terms ?? terms
             let isMoved = former.departsAt != terms.departsAt
             if isMoved, let before { facts.add(["Before", .init(before.airports.origin.inWords(before.departsAt))]) }
@@ -150,7 +151,7 @@ extension Flights {
             for change in terms.differences(from: former, at: airports) { facts.add(["Changed", .init(change)]) }
             facts.write(to: output, indent: 4)
             guard let before else { return }
-            guard isMoved, before.seatsTaken > 0, set.departsAt > .now else {
+            guard isMoved, before.seatsTaken > 0, departure > .now else {
                 return output.line("Nobody gets a mail.")
             }
             // Erased bookings have a seat, but no address.

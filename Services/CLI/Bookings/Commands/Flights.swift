@@ -55,7 +55,7 @@ extension Flight {
             case .cancelled: output.styled("is cancelled", .yellow) + "; it was to depart at \(time)"
             case .departed: "departed at \(time)"
             case .scheduled: "departs at \(time)" + (isSaleClosed ? "; the sale is closed" : "")
-            case nil: "departs at \(time)" + (rawStatus.map { " (\($0.printable))" } ?? "")
+            default: "departs at \(time)" + (status.map { " (\($0.rawValue.printable))" } ?? "")
             }
         return "\(output.styled(flightID.printable, .bold)) \(terms.route.printable), \(state)"
     }

@@ -37,7 +37,7 @@ extension BookingOutcome {
             case .cancelled: ("✘ ", .yellow)
             case .rejected: ("✘ ", .red)
             }
-        let reason = displayStatus == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
+        let reason = displayStatus == .replaced ? "" : self.reason.map { ": " + $0.sentence } ?? ""
         output.line(
             output.styled(mark, style) + "Booking \(bookingNumber)" + output.styled(" is \(summary.status)", .bold)
                 + reason)
@@ -74,7 +74,7 @@ extension BookingOutcome {
 
 extension BookingOutcome.Reason {
     /// The sentence for a reason code. A code that this version doesn't know is shown unchanged.
-    static func sentence(for rawReason: String) -> String { LocalizedText(reason: rawReason)(in: .english).printable }
+    var sentence: String { phrase(in: .english).printable }
 }
 
 extension Price {

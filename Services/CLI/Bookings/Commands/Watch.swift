@@ -61,8 +61,8 @@ struct Watch: AsyncParsableCommand {
         let status = outcome.event == RoutingKey.bookingChanged ? "changed" : outcome.displayStatus.rawValue
         let time = outcome.occurredAt.local
         let what =
-            outcome.totalPrice.map { Currency(known: outcome.currency).write($0) } ?? outcome.rawReason.map(
-                BookingOutcome.Reason.sentence) ?? ""
+            outcome.totalPrice.map { Currency(known: outcome.currency).write($0) } ?? outcome.reason.map(
+                \.sentence) ?? ""
         let columns = [
             output.styled("\(time.second) \(time.zone)", .dim), output.styled(status.padded(to: 9), style),
             "\(outcome.bookingNumber)".padded(to: 7, onLeft: true),

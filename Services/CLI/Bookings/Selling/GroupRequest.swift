@@ -93,7 +93,7 @@ extension GroupAnswer {
             table.add([
                 .init(line.bookingNumber.map(String.init) ?? ""), .init(line.requestID), .init(line.status.rawValue),
                 .init((line.totalPrice ?? line.currentTotal).map(Installation.amount) ?? ""),
-                .init(line.rawReason.map(BookingOutcome.Reason.sentence) ?? ""),
+                .init(line.reason?.sentence ?? ""),
             ])
         }
         if bookings.allSatisfy({ $0.status == .confirmed }) {

@@ -21,7 +21,7 @@ struct Itinerary {
         func message(_ state: String) -> String { "\(flight.flightID) \(state). Nothing was sent." }
         if flight.status == .cancelled { throw TripProblem(code: .flightCancelled, message: message("is cancelled")) }
         if flight.status == .departed { throw TripProblem(code: .flightDeparted, message: message("has departed")) }
-        if flight.hasSaleEnded { throw TripProblem(reply: .refused(.saleClosed, message("is no longer on sale"))) }
+        if flight.hasSaleEnded { throw TripProblem(reply: .failed(.saleClosed, message("is no longer on sale"))) }
         throw TripProblem(code: .flightFull, message: message("has \(flight.availableSeats.counted("free seat"))"))
     }
 

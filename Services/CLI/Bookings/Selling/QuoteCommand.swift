@@ -44,7 +44,7 @@ struct QuoteCommand: AsyncParsableCommand {
     }
 
     private static func availability(_ quote: Quote) -> String {
-        if let reason = quote.rawReason { return "can't be booked: " + BookingOutcome.Reason.sentence(for: reason) }
+        if let reason = quote.reason { return "can't be booked: " + reason.sentence }
         return "can be booked now"
     }
 }

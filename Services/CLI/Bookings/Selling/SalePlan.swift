@@ -41,7 +41,7 @@ struct SalePlan: Encodable {
         }
         let subject = isOfAll ? "The bookings together cost" : "A booking costs"
         let message = "\(subject) \(amount(actual)), not \(amount(expected)). Nothing was sent."
-        throw TripProblem(reply: .refused(.priceChanged, message))
+        throw TripProblem(reply: .failed(.priceChanged, message))
     }
 
     func write() {

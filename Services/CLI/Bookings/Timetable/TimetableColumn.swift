@@ -68,7 +68,7 @@ extension Spreadsheet {
             return TimetableColumn.exported.map { column -> Cell in
                 switch column {
                 case .flightID: .text(flight.flightID)
-                case .status: .text(flight.rawStatus ?? "")
+                case .status: .text(flight.status?.rawValue ?? "")
                 default: column.cell(of: terms, at: flight.airports) ?? .text("")
                 }
             }

@@ -100,7 +100,7 @@ struct TimetablePlan {
         entry.command = command
         let (action, reasons) = decide(command, stored, status: row[.status] ?? "")
         (entry.action, entry.remarks) = (action, reasons.map { TimetableRemark($0, kind: $0.filter { !$0.isNumber }) })
-        guard entry.isChange, let destination = destinations[command.destination] else { return entry }
+        guard entry.isChange, let destination = destinations[command.destination ?? ""] else { return entry }
 
         let check = FlightPlausibility(
             terms: command.terms(after: stored), before: stored?.terms, destination: destination, now: .now)
@@ -127,7 +127,7 @@ struct TimetablePlan {
 
     private func decide(_ command: FlightSchedule, _ stored: Flight?, status text: String) -> (Action, [String]) {
         let status = Flight.Status(cell: text)
-        if status == nil, !text.isEmpty, text != stored?.rawStatus {
+        if status == nil, !text.isEmpty, text != stored?.status?.rawValue {
             return (.problem, ["status \(text.shown) must be scheduled, departed, cancelled or empty"])
         }
         var terms = command.terms(after: stored)
@@ -147,15 +147,16 @@ struct TimetablePlan {
     }
 
     private func refusal(of command: FlightSchedule, _ stored: Flight?) -> String? {
-        guard destinations[command.destination] != nil else {
-            let hint = NearDestination.of(command.destination, among: destinations.keys.sorted()).map {
+        let destination = command.destination ?? ""
+        guard destinations[destination] != nil else {
+            let hint = NearDestination.of(destination, among: destinations.keys.sorted()).map {
                 ": did you mean \($0.shown)?"
             }
-            return "destination \(command.destination.shown) is not registered\(hint ?? "")"
+            return "destination \(destination.shown) is not registered\(hint ?? "")"
         }
         guard let stored, stored.seatsInUse > 0 else { return nil }
         let inUse = "the flight has \(stored.seatsInUse.counted("taken or held seat"))"
-        if command.seats < stored.seatsInUse { return "seats can't be \(command.seats): \(inUse)" }
+        if let seats = command.seats, seats < stored.seatsInUse { return "seats can't be \(seats): \(inUse)" }
         if command.destination != stored.destination { return "destination can't change: \(inUse)" }
         if command.replacesOrigin(of: stored) { return "origin can't change: \(inUse)" }
         guard stored.seatsTaken > 0, command.force != true, command.needsForce(from: stored.departsAt, now: .now)

@@ -95,7 +95,7 @@ extension Trips {
                 total != expected
             else { return }
             let message = "The new bookings cost \(Installation.amount(total)), not \(Installation.amount(expected))."
-            throw TripProblem(reply: .refused(.priceChanged, message))
+            throw TripProblem(reply: .failed(.priceChanged, message))
         }
 
         /// Builds the command with new request ids, because a rejected id can't be reused. Repeating the command is

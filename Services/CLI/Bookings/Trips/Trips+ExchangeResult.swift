@@ -53,8 +53,8 @@ extension Trips.ExchangeTrip {
     }
 
     private static func explain(_ rejection: ExchangeAnswer) {
-        let causes = rejection.bookings.filter { $0.reason != .group }.compactMap(\.rawReason).distinct
-        let reason = causes.map(BookingOutcome.Reason.sentence).joined(separator: "; ")
+        let causes = rejection.bookings.filter { $0.reason != .group }.compactMap(\.reason).distinct
+        let reason = causes.map(\.sentence).joined(separator: "; ")
         Output.error.line(Output.error.styled("✘ ", .red) + "The exchange was rejected: \(reason).")
         let isInDoubt = rejection.bookings.contains { $0.reason == .flightCancelled }
         let doubt = "If that happened during the exchange, the old bookings are cancelled: check `bookings trip show`."

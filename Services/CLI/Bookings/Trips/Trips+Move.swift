@@ -59,7 +59,7 @@ extension Trips {
 extension Flight {
     /// The line that describes this flight as the target of a move or an exchange.
     var asNewFlight: String {
-        let state = status == .scheduled ? seatsFree?.counted("free seat") : rawStatus
+        let state = status == .scheduled ? seatsFree?.counted("free seat") : status?.rawValue
         let departure = airports.origin.inWords(departsAt)
         return "New flight: \(flightID) \(terms.route), \(departure)" + (state.map { ", \($0)" } ?? "")
     }

@@ -79,7 +79,7 @@ extension BookedTrip {
         if let successor = bookings.first(where: { $0.id == booking.outcome?.replacedBy }) {
             return "replaced by \(successor.number)"
         }
-        let reason = booking.outcome?.rawReason.map { ": " + BookingOutcome.Reason.sentence(for: $0) } ?? ""
+        let reason = booking.outcome?.reason.map { ": " + $0.sentence } ?? ""
         let price = booking.outcome?.currentTotal.map { " (now \(Installation.amount($0)))" } ?? ""
         return booking.status + reason + price
     }

@@ -29,7 +29,7 @@ package struct Translator: Sendable {
 
     package func outcome(_ outcome: BookingOutcome) -> Outcome {
         var result = Outcome(Outcome.Status(rawValue: outcome.status.rawValue) ?? .rejected)
-        result.reason = outcome.rawReason
+        result.reason = outcome.reason?.rawValue
         result.currentTotal = outcome.currentTotal
         result.problems = Set((outcome.problems ?? []).map(\.field))
         result.echo["passenger_name"] = outcome.passengerName.map(Value.text)
@@ -67,7 +67,7 @@ package struct Translator: Sendable {
         default: break
         }
         if reply.ok { return reply.superseded == true ? .superseded : .done }
-        return .refused(reply.rawCode ?? "no code")
+        return .refused(reply.code?.rawValue ?? "no code")
     }
 
     package func statistics(_ report: Report) -> ReportStatistics {
@@ -91,7 +91,7 @@ extension HoldReply {
     /// Reads the reply to a `seats.hold`.
     package init(_ body: [UInt8]) throws {
         switch try JSON.decode(Answer<HoldAnswer>.self, from: body) {
-        case .failed(let refusal): self = .refused(refusal.rawCode ?? "no code")
+        case .failed(let refusal): self = .refused(refusal.code?.rawValue ?? "no code")
         case .answered(let hold):
             let legs = Dictionary(hold.flights.map { ($0.flightID, $0) }, uniquingKeysWith: { $1 })
             self = .granted(

@@ -50,8 +50,8 @@ struct BookingView {
     }
 
     @HTMLBuilder private func decided(_ outcome: BookingOutcome) -> HTML {
-        if let reason = outcome.rawReason {
-            tag("p", ["class": "note"]) { formatter.reason(ofOutcome: reason).sentence }
+        if let reason = outcome.reason {
+            tag("p", ["class": "note"]) { formatter.reason(ofOutcome: reason.rawValue).sentence }
         }
         if let problems = outcome.problems {
             tag("ul", ["lang": "en"]) { for problem in problems { tag("li") { problem.inWords } } }

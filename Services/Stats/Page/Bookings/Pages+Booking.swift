@@ -107,7 +107,7 @@ extension Pages {
             return context.localized(
                 "The booking is pending, has no address, or was made in another system.",
                 "La reserva está pendiente, no tiene correo o se hizo en otro sistema.")
-        default: return (reply.detail ?? reply.rawCode ?? "").sentence
+        default: return (reply.detail ?? reply.code?.rawValue ?? "").sentence
         }
     }
 }

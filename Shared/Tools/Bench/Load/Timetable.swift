@@ -31,8 +31,9 @@ struct Timetable: Sendable {
             let (day, slot) = index.quotientAndRemainder(dividingBy: Self.flightsPerDay)
             var flight = flight
             flight.origin = .set(origin)
-            flight.departsAt = midnight.advanced(bySeconds: day * 86_400 + Self.departures[slot / Self.routes] * 60)
-            flight.arrivesAt = .set(flight.departsAt.advanced(bySeconds: 90 * 60))
+            let departure = midnight.advanced(bySeconds: day * 86_400 + Self.departures[slot / Self.routes] * 60)
+            flight.departsAt = departure
+            flight.arrivesAt = .set(departure.advanced(bySeconds: 90 * 60))
             return flight
         }
         self.origin = origin

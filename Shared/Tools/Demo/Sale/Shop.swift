@@ -21,7 +21,7 @@ struct Shop {
         let legs = flights.map { SeatHold.Leg(flightID: $0.id, seats: seats) }
         switch try await client.ask(SeatHold(holdID: id, flights: legs), timeout: Sale.timeout) {
         case .answered(let hold): return hold
-        case .failed(let refusal) where refusal.rawCode == "flight_full": return nil
+        case .failed(let refusal) where refusal.code == .flightFull: return nil
         case .failed(let refusal): throw SaleFailure("the hold \(id) was refused: \(refusal.detail ?? "")")
         }
     }

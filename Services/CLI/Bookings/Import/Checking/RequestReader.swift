@@ -40,7 +40,7 @@ struct RequestReader {
     }
 
     private func result(_ values: ImportValues) throws(Unreadable) -> Result {
-        let parsed = try BookingRequest.read(JSON.encode(members))
+        let parsed = try ReceivedRequest(body: JSON.encode(members))
         if let request = parsed.valid, problems.isEmpty { return .request(request, birthDate: birthDate) }
         var texts = problems.map { "\($0.field.name) \($0.text)" }
         let found = Set(problems.map(\.field.name))

@@ -10,12 +10,17 @@ enum ImportAdvice {
     static let decide = "correct it in the list; or correct it here, and empty this cell"
     static let anotherID = "if this is a different booking, give the row its own request_id"
 
-    static func rejected(_ reason: String) -> String {
-        if SaleRefusal(rawValue: reason) != nil { return "choose another flight, or leave flight_id empty" }
-        return switch BookingOutcome.Reason(rawValue: reason) {
+    static func rejected(_ reason: BookingOutcome.Reason) -> String {
+        if reason.concernsFlight { return "choose another flight" }
+        return switch reason {
         case .unknownDestination: "correct the destination, or register it (bookings destination set)"
         case .expired: "set a later expires_at, or leave it empty"
         default: correct
         }
     }
+}
+
+extension BookingOutcome.Reason {
+    /// Whether another flight would resolve the rejection.
+    var concernsFlight: Bool { concernsKnownFlight || self == .unknownFlight }
 }

@@ -125,7 +125,7 @@ struct ImportReport: Sendable {
     /// - Parameter isBefore: whether the request was decided before this import started.
     mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
         var printed = Row(row.location, outcome.requestID, outcome.status.rawValue)
-        printed.reason = outcome.rawReason
+        printed.reason = outcome.reason?.rawValue
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
         printed.bookingNumber = outcome.bookingNumber
         printed.totalPrice = outcome.totalPrice
@@ -137,7 +137,7 @@ struct ImportReport: Sendable {
         switch outcome.status {
         case .confirmed: file?.add(booked, "confirmed")
         case .rejected:
-            let code = outcome.rawReason ?? "rejected"
+            let code = outcome.reason ?? "rejected"
             let reason = Self.sentence(code, row.request)
             refusals.add(row.location, reason)
             file?.add(booked, "rejected", reason, ImportAdvice.rejected(code), isRejected: true)
@@ -148,10 +148,10 @@ struct ImportReport: Sendable {
     }
 
     /// Describes the reason for a rejection, including the value that needs correction.
-    private static func sentence(_ reason: String, _ request: BookingRequest) -> String {
-        let sentence = BookingOutcome.Reason.sentence(for: reason)
-        if SaleRefusal(rawValue: reason) != nil { return "\(sentence): \((request.flightID ?? "").shown)" }
-        guard BookingOutcome.Reason(rawValue: reason) == .unknownDestination else { return sentence }
+    private static func sentence(_ reason: BookingOutcome.Reason, _ request: BookingRequest) -> String {
+        let sentence = reason.sentence
+        if reason.concernsFlight { return "\(sentence): \((request.flightID ?? "").shown)" }
+        guard reason == .unknownDestination else { return sentence }
         return "\(sentence): \(request.destination.shown)"
     }
 

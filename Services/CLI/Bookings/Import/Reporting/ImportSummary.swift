@@ -32,8 +32,8 @@ struct ImportSummary {
             "✔", .green, tally.recorded,
             "recorded, \(tally.currency.write(tally.collected)) collected; no sale is counted twice")
         for (reason, count) in tally.rejected.sorted(by: { $0.key < $1.key }) {
-            let advice = ImportAdvice.rejected(reason)
-            line("✘", .red, count, "rejected: \(BookingOutcome.Reason.sentence(for: reason)); \(advice)")
+            let advice = ImportAdvice.rejected(.init(rawValue: reason))
+            line("✘", .red, count, "rejected: \(BookingOutcome.Reason(rawValue: reason).sentence); \(advice)")
         }
         line("✘", .yellow, tally.cancelled, "booked earlier, but since cancelled")
         line("✘", .red, tally.reused, "refused: another request has used their request_id")

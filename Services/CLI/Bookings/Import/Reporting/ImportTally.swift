@@ -76,7 +76,7 @@ struct ImportTally: Sendable {
             confirmed += 1
             collected += outcome.totalPrice ?? 0
             outcomeCurrency = Currency(known: outcome.currency)
-        case .rejected: rejected[outcome.rawReason ?? BookingOutcome.Reason.invalidRequest.rawValue, default: 0] += 1
+        case .rejected: rejected[(outcome.reason ?? .invalidRequest).rawValue, default: 0] += 1
         case .cancelled: cancelled += 1
         }
     }

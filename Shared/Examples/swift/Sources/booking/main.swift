@@ -45,13 +45,13 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
     switch try await client.request(request) {
     case .answered(let outcome) where outcome.status == .rejected:
         let problems = (outcome.problems ?? []).map { "\($0.field) \($0.problem)" }
-        print("rejected: \(outcome.rawReason ?? "") \(problems.joined(separator: ", "))")
+        print("rejected: \(outcome.reason ?? "") \(problems.joined(separator: ", "))")
         exit(1)
     case .answered(let outcome):
         let total = "\(amount(outcome.totalPrice ?? 0)) \(outcome.currency ?? "")"
         print("\(outcome.status): booking \(outcome.bookingNumber), \(total)")
     case .failed(let reply):
-        print("refused: \(reply.rawCode ?? "") \(reply.detail ?? "")")
+        print("refused: \(reply.code ?? "") \(reply.detail ?? "")")
         exit(1)
     }
 

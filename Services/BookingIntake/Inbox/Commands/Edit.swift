@@ -1,21 +1,24 @@
 import CarameloAMQP
 import CarameloRuntime
 
-/// The fields of one booking that a change or comment sets.
-struct BookingEdit {
+/// The fields that a command sets in one booking, flight or destination.
+struct Edit {
     /// The field name that represents a booking's comment.
     static let comment = "comment"
     /// The fields whose hashes an erasure deletes, because a hash would let somebody verify a guess of the value.
     static let personalFields = PassengerField.personal.map(\.name) + [comment]
 
     let delivery: Delivery
-    let requestID: String
+    /// The request id of a booking, or the ``Subject/key`` of a flight or destination.
+    let subject: String
     let fields: [String]
     /// Identifies the command by its message id and decoded contents. The raw body is unsuitable, because a library's
     /// envelope adds a new time or id whenever the command is sent.
     let identity: String
     var revision: Int?
     var email: String?
+    /// Whether the command sets all of its fields or none. A change of a booking skips the outdated fields instead.
+    var isWhole = false
 
     var isPersonal: Bool { fields.contains(where: Self.personalFields.contains) }
 }
