@@ -19,8 +19,8 @@ info:
     `booking.request` is for bulk loads. `booking_notifications` carries the outcomes of all publishers, so a
     publisher's login may not bind it.
 
-    Releases only add to this contract, except that channels and messages marked `x-internal` may change. The services'
-    queues are internal: always publish to an exchange.
+    Minor releases only add to this contract, except that channels and messages marked `x-internal` may change. The
+    services' queues are internal: always publish to an exchange.
 
     The manual describes the rules, in the folder `docs/integrating`:
 
@@ -46,8 +46,12 @@ info:
 
     **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
     space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
-    variants with different values make the field invalid. Unknown fields have no effect. A command's `{"ok": true}`
-    reply, a group's reply and a query's result list them in `ignored`. The schemas show only the standard spelling.
+    variants with different values make the field invalid. The schemas show only the standard spelling.
+
+    **Unknown fields.** A request, command or query with an unknown field or an unusable value has no effect. The result
+    is `invalid_request`, and `problems` names the field. An unknown field that is `null` counts as absent, and names that
+    begin with `x_`, `$`, `@` or `_` are free for your own use. In replies and events, ignore the fields that you do not
+    know.
 
     **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
     gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
@@ -59,23 +63,22 @@ info:
 
     **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
     order. The same applies to commands that set the same flight or destination. If a booking's request is still queued
-    or pending, a command about the booking waits for the outcome. There are two exceptions: a cancellation without a
-    publisher's name in its key is not ordered relative to changes and comments, and a replayed dead letter arrives
-    late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
+    or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events can arrive in
+    any order; the field `change` identifies the latest version of a booking.
 
     A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
 
     | code | meaning | in replies to |
     |---|---|---|
-    | `invalid_request` | The body is invalid. `problems` describes the error in each field. | all |
+    | `invalid_request` | A field is invalid or unknown. `problems` describes the error in each field. | all |
     | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
-    | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
+    | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote` |
     | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `trip.change` |
     | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change` |
     | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `trip.change` |
     | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `trip.change` |
-    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. `booking.cancel` and `booking.group_cancel` get this code only if the key has a publisher's name. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change`, `trip.cancel`, `trip.exchange` |
+    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold`, `trip.change` |
     | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold`, `trip.change` |
     | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change`, `trip.change` |
@@ -316,8 +319,8 @@ operations:
 
       Sending the same group again creates no further bookings, and returns the group's current state. The
       group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
-      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
-      becomes a dead letter.
+      repeated (`request_id_reused`) or is unusable (`invalid_request`), or if there is an unknown field
+      beside `requests`.
     messages:
     - {$ref: '#/channels/bookingOwnGroup/messages/bookingGroup'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -439,26 +442,28 @@ operations:
       The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
       is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
       duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
+      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
+      is answered even if it has unknown fields.
 
       A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
-      `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
-      dead letter if it has no `reply_to`.
+      `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
+      outcome either.
 
       A rejection reports the first of these reasons that applies:
 
       | reason | the request |
       |---|---|
-      | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+      | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
       | `expired` | arrived after its `expires_at` |
       | `unknown_destination` | names a destination that is not registered |
+      | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
       | `unknown_flight` | names a flight that is not scheduled |
       | `flight_cancelled` | names a flight that was cancelled |
       | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
       | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
       | `flight_full` | names a flight without a free seat |
-      | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
+      | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
       | `group` | belongs to a group in which another request cannot be booked |
     messages:
     - {$ref: '#/channels/bookingRequest/messages/bookingRequest'}
@@ -476,26 +481,28 @@ operations:
       The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
       is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
       duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
+      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
+      is answered even if it has unknown fields.
 
       A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
-      `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
-      dead letter if it has no `reply_to`.
+      `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
+      outcome either.
 
       A rejection reports the first of these reasons that applies:
 
       | reason | the request |
       |---|---|
-      | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+      | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
       | `expired` | arrived after its `expires_at` |
       | `unknown_destination` | names a destination that is not registered |
+      | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
       | `unknown_flight` | names a flight that is not scheduled |
       | `flight_cancelled` | names a flight that was cancelled |
       | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
       | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
       | `flight_full` | names a flight without a free seat |
-      | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
+      | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
       | `group` | belongs to a group in which another request cannot be booked |
     messages:
     - {$ref: '#/channels/bookingOwnRequest/messages/bookingRequest'}
@@ -515,6 +522,7 @@ operations:
       - Replaced by an exchange: the reply is `not_confirmed`, and names the new booking in `replaced_by`.
       - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
         statistics.
+      - Flown: the command is refused with `flight_departed`, unless it has `"force": true`.
       - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.
       - Already cancelled: the reply is `{"ok": true}`.
       - Rejected: the command is refused with `not_confirmed`.
@@ -532,7 +540,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnCancel'}
     summary: Cancel a booking. Acts for one publisher.
-    description: Other bookings get `not_found`. After departure, the reply is `flight_departed`.
+    description: Other bookings get `not_found`. `force` does not cancel a flown booking.
     messages:
     - {$ref: '#/channels/bookingOwnCancel/messages/bookingCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -554,8 +562,8 @@ operations:
 
       Sending the same group again creates no further bookings, and returns the group's current state. The
       group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
-      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
-      becomes a dead letter.
+      repeated (`request_id_reused`) or is unusable (`invalid_request`), or if there is an unknown field
+      beside `requests`.
     messages:
     - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -570,8 +578,8 @@ operations:
     summary: Cancel all bookings of a group.
     description: |-
       A single transaction cancels each booking as `booking.cancel` would, including the replacements from
-      `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. The key without
-      a publisher's name also cancels flown bookings; `trip.cancel` never does.
+      `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. If any booking
+      has flown, the whole command is refused with `flight_departed`, unless it has `"force": true`.
     messages:
     - {$ref: '#/channels/bookingGroupCancel/messages/bookingGroupCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -584,7 +592,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnGroupCancel'}
     summary: Cancel all bookings of a group. Acts for one publisher.
-    description: Other groups get `not_found`. After departure, the reply is `flight_departed`.
+    description: Other groups get `not_found`. `force` does not cancel a flown booking.
     messages:
     - {$ref: '#/channels/bookingOwnGroupCancel/messages/bookingGroupCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -608,14 +616,17 @@ operations:
       with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
       its own fare and the new fare and tax exceed the booking's.
 
-      To change a field that affects the price, use `trip.exchange`. The reply lists such fields in `ignored`
-      if they differ from the booking's values. It has `broken_trips` if a new flight puts the passenger's
-      flights out of order. To change several bookings together, use `trip.change`.
+      To change a field that affects the price, use `trip.exchange`. `passenger_age`, `destination`, `has_pet`
+      and `has_promotion` are accepted here only if they equal the booking's values. The reply has
+      `broken_trips` if a new flight puts the passenger's flights out of order. To change several bookings
+      together, use `trip.change`.
 
-      `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
-      A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
-      packaging: it has no effect, and the reply is `{"ok": true, "repeated": true}`. If a refused change is
-      sent again with its `message_id`, it sets only the fields that no later change has set.
+      `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set,
+      and its reply lists the others in `ignored`. A field's stored revision with another value is refused
+      with `invalid_request`. A change with the same `message_id` and contents as an applied change is a
+      duplicate, regardless of its packaging: it has no effect, and the reply is `{"ok": true, "repeated":
+      true}`. If a refused change is sent again with its `message_id`, it sets only the fields that no later
+      change has set.
     messages:
     - {$ref: '#/channels/bookingChange/messages/bookingChange'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -676,8 +687,7 @@ operations:
       `confirmed_at`. The customer counts as registered, but earns no loyalty points.
 
       The booking takes no seat, nobody is notified, and the destination need not be registered.
-      `booking.cancel` only subtracts the booking from the statistics. An invalid command without `reply_to`
-      becomes a dead letter.
+      `booking.cancel` only subtracts the booking from the statistics.
     messages:
     - {$ref: '#/channels/bookingRecord/messages/bookingRecord'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -691,15 +701,15 @@ operations:
     channel: {$ref: '#/channels/destinationSet'}
     summary: Register or change a destination.
     description: |-
-      If `revision` is not greater than the stored revision, nothing changes, and the reply is `{"ok": true,
-      "superseded": true}`. Without `revision`, a redelivered older command can overwrite a newer command.
-      Every request that is accepted after the reply `{"ok": true}` uses the new fare and taxes.
+      A new destination needs `base_fare`, `tax` and `pet_tax`. For a registered destination, an omitted field
+      keeps its value. `time_zone` also applies to an origin of the same name. Every request that is accepted
+      after the reply `{"ok": true}` uses the new fare and taxes.
 
-      A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
-      revision with different values (`revision_reused`).
-
-      `time_zone` also applies to an origin of the same name. An omitted zone keeps its stored value. A name
-      that the system's time zone database does not have is listed in `ignored`.
+      A command with the `message_id` and contents of one that was applied in the last 30 days has no effect,
+      and the reply has `"repeated": true`. The reply has `"superseded": true`, and nothing changes, if
+      `revision` is not greater than the stored revision, or if a refused command is sent again after a later
+      command has set one of its fields. The stored revision with other values is refused with
+      `invalid_request`.
 
       With the default `CURRENCY` and `SAMPLE_DESTINATIONS`, a new database contains San Andrés, Cartagena,
       Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings to a destination whose name begins with
@@ -717,15 +727,15 @@ operations:
     channel: {$ref: '#/channels/flightSchedule'}
     summary: Register or change a flight.
     description: |-
-      An omitted `origin`, `arrives_at`, `base_fare`, `tax` or `sale_ends_at` keeps its stored value, and
-      `null` removes the value. An omitted `arrives_at` moves by as much as the departure, and so does an
-      omitted `sale_ends_at` that lies within the last day before the departure. The reply lists the groups
-      whose flights the new times put out of order, in `broken_trips`.
+      A new flight needs `destination`, `departs_at` and `seats`. For a registered flight, an omitted field
+      keeps its value, and only `remove` removes a value. An omitted `arrives_at` moves by as much as the
+      departure, and so does an omitted `sale_ends_at` that lies within the last day before the departure. The
+      reply lists the groups whose flights the new times put out of order, in `broken_trips`.
 
-      `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
-      uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
-      in these cases:
+      `message_id` and `revision` work as in `destination.set`. Every request that is accepted after the reply
+      `{"ok": true}` uses the new values. The command is refused in these cases:
 
+      - `invalid_request`: a field is `null` in place of a stored value, or a new flight lacks a field.
       - `seats_below_taken`: the flight would have fewer seats than are taken or held.
       - `unknown_destination`: the destination is not registered.
       - `seats_taken`: the destination or the origin would be replaced or removed while seats are taken or
@@ -779,6 +789,8 @@ operations:
       the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
       bookings or contain the address; an operator must decide what to do with them. With `preview` or
       `dry_run`, the reply only reports what would happen.
+
+      For 30 days, a command that is sent again with its `message_id` erases nothing more.
     messages:
     - {$ref: '#/channels/customerForget/messages/customerForget'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -795,9 +807,13 @@ operations:
       The seats are held on all of the flights or on none. A request of the same publisher with this `hold_id`
       takes one held seat at the held amounts. Unused seats are free again at `expires_at`.
 
+      If the hold has expired, was released or is used up, a request needs a free seat. The request is
+      rejected with `price_changed` if it would cost more than the hold, unless its `expected_total` accepts
+      the new price. A hold is remembered for a day after its end; a request that names an unknown hold needs
+      `expected_total`.
+
       A hold is refused with `unknown_flight`, `flight_cancelled`, `flight_departed`, `sale_closed` or
-      `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats. A
-      refused hold without `reply_to` becomes a dead letter.
+      `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats.
 
       For at least a day, the same hold gets the same reply, even if the reply was a refusal, and holds
       nothing more. A new attempt therefore needs a new `hold_id`. Other contents under a known `hold_id` are
@@ -831,8 +847,9 @@ operations:
     summary: Send a booking's mail again.
     description: |-
       The mail shows the current state of the booking and of its trip, and goes to the booking's current
-      address. The command also works for cancelled and rejected bookings. The reply `{"ok": true}` means that
-      the mail is queued; `query.history` shows whether it was sent.
+      address. The command also works for cancelled and rejected bookings, and waits for the outcome of a
+      pending booking. The reply `{"ok": true}` means that the mail is queued; `query.history` shows whether
+      it was sent. For 30 days, a command that is sent again with its `message_id` causes no further mail.
     messages:
     - {$ref: '#/channels/bookingResend/messages/bookingResend'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -1211,9 +1228,9 @@ operations:
     channel: {$ref: '#/channels/tripCancel'}
     summary: 'Cancel several bookings of a trip: either all of them or none.'
     description: |-
-      A single transaction cancels each booking as `booking.cancel` would, with the same refusals. In addition,
-      every sender gets `flight_departed` for a booking whose flight has departed, and `invalid_request` if the
-      bookings belong to different trips.
+      A single transaction cancels each booking as `booking.cancel` would, with the same refusals. There is no
+      `force`, so a flown booking always gets `flight_departed`. Bookings of different trips get
+      `invalid_request`.
     messages:
     - {$ref: '#/channels/tripCancel/messages/tripCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -1232,8 +1249,9 @@ operations:
       `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
       of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
 
-      A request without `flight_id`, `phone` or `language` has that of the replaced booking, and earns no
-      bonus for a first booking. The price is the current price, unless `keep_fare` is set.
+      A request that omits `flight_id`, `phone`, `language`, `has_pet` or `has_promotion` keeps the value of
+      the replaced booking. A replacement earns no bonus for a first booking. The price is the current price,
+      unless `keep_fare` is set.
 
       If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
       A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
@@ -1247,8 +1265,9 @@ operations:
       - `flight_departed`: the flight of a replaced booking has departed.
       - `erased`: the personal data of a replaced booking has been erased.
       - `request_id_reused`: a new `request_id` is repeated or already in use.
-      - `invalid_request`: an id is unusable, a booking is replaced twice, the replaced bookings belong to
-        different trips, or `keep_fare` is combined with another flight, another destination or a hold.
+      - `invalid_request`: an id is unusable, a field beside `requests` is unknown, a booking is replaced
+        twice, the replaced bookings belong to different trips, or `keep_fare` is combined with another
+        flight, another destination or a hold.
     messages:
     - {$ref: '#/channels/tripExchange/messages/tripExchange'}
     bindings: {$ref: common.yaml#/operationBindings/command}

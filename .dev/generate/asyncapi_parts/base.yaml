@@ -23,8 +23,8 @@ document:
       `booking.request` is for bulk loads. `booking_notifications` carries the outcomes of all publishers, so a
       publisher's login may not bind it.
 
-      Releases only add to this contract, except that channels and messages marked `x-internal` may change. The services'
-      queues are internal: always publish to an exchange.
+      Minor releases only add to this contract, except that channels and messages marked `x-internal` may change. The
+      services' queues are internal: always publish to an exchange.
 
       The manual describes the rules, in the folder `docs/integrating`:
 
@@ -50,8 +50,12 @@ document:
 
       **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
       space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
-      variants with different values make the field invalid. Unknown fields have no effect. A command's `{"ok": true}`
-      reply, a group's reply and a query's result list them in `ignored`. The schemas show only the standard spelling.
+      variants with different values make the field invalid. The schemas show only the standard spelling.
+
+      **Unknown fields.** A request, command or query with an unknown field or an unusable value has no effect. The result
+      is `invalid_request`, and `problems` names the field. An unknown field that is `null` counts as absent, and names that
+      begin with `x_`, `$`, `@` or `_` are free for your own use. In replies and events, ignore the fields that you do not
+      know.
 
       **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
       gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
@@ -63,9 +67,8 @@ document:
 
       **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
       order. The same applies to commands that set the same flight or destination. If a booking's request is still queued
-      or pending, a command about the booking waits for the outcome. There are two exceptions: a cancellation without a
-      publisher's name in its key is not ordered relative to changes and comments, and a replayed dead letter arrives
-      late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
+      or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events can arrive in
+      any order; the field `change` identifies the latest version of a booking.
 
       A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
   defaultContentType: application/json
@@ -112,20 +115,20 @@ shop_operations:
 
 # The meaning of each refusal code, for the table at the end of the description above.
 codes:
-  invalid_request: The body is invalid. `problems` describes the error in each field.
+  invalid_request: A field is invalid or unknown. `problems` describes the error in each field.
   not_found: The booking, group, customer, destination, flight or dead letter does not exist.
   not_confirmed: >-
     The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the
-    flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was
-    backfilled, or has no e-mail address.
+    flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking was backfilled, or has
+    no e-mail address.
   unknown_destination: The destination is not registered.
   unknown_flight: The flight is not scheduled.
   flight_cancelled: The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`.
   wrong_destination: The new flight goes to a different destination.
   wrong_origin: The new flight departs from a different origin.
   flight_departed: >-
-    The booking's flight, or a flight in the command, has departed, or a new departure time requires
-    `force`. `booking.cancel` and `booking.group_cancel` get this code only if the key has a publisher's name.
+    The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a
+    key without a publisher's name can override this refusal, where the command has `force`.
   sale_closed: The flight's `sale_ends_at` has passed.
   flight_full: The flight has too few free seats.
   price_changed: The new flight costs more than the booking, and the key has a publisher's name.

@@ -30,7 +30,7 @@ package struct CommandRoutes: Sendable {
                 | `flight_departed` | names a flight that has departed |
                 | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
                 | `flight_full` | names a flight without a free seat |
-                | `price_changed` | costs `current_total`, which is not its `expected_total`, or else exceeds its hold's price |
+                | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
                 | `group` | belongs to a group in which another request cannot be booked |
                 """))
 

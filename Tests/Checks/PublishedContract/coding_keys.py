@@ -1,7 +1,8 @@
 """Finds the names that Swift derives from identifiers and writes into messages, stores and files.
 
-These are the coding keys of `Codable` types, the raw values of enums, and the properties from which ArgumentParser derives
-flags. The sources are read as `./dev format` lays them out: a member is indented by four more spaces than its type.
+These are the coding keys of `Codable` types, the raw values of enums and keywords, and the properties from which
+ArgumentParser derives flags. The sources are read as `./dev format` lays them out: a member is indented by four more spaces
+than its type.
 """
 
 import dataclasses
@@ -84,7 +85,9 @@ def coded_names() -> dict[str, set[str]]:
     names = {}
     for (module, name), type in types.items():
         is_synthesized = codable & set(type.inherited) and (module, f"{name}.CodingKeys") not in types
-        if type.kind == "enum" and (is_synthesized or type.inherited[:1] == ["String"] or "CodingKey" in type.inherited):
+        if "Keyword" in type.inherited:
+            found = re.findall(r'static let \w+: Self = "(\w+)"', "\n".join(type.members))
+        elif type.kind == "enum" and (is_synthesized or type.inherited[:1] == ["String"] or "CodingKey" in type.inherited):
             found = list(type.cases())
         elif type.kind in ("struct", "class") and is_synthesized:
             found = list(type.properties())

@@ -22,14 +22,12 @@ def constants(enum: str) -> set[str]:
     return {name for found in bodies for name in re.findall(r'static let \w+ = "([^"]+)"', found)}
 
 
-def literals(label: str) -> set[str]:
-    """The strings that are passed or assigned under this name."""
-    return set(re.findall(rf'{label}(?<!case {label})(?::| =) "(\w+)"', text()))
-
-
 def cases(file: str, enum: str) -> set:
-    """The raw values of an enum in a file of Shared/Contract."""
-    body = enum_body((ROOT / "Shared" / "Contract" / f"{file}.swift").read_text(encoding="utf-8"), enum)
+    """The raw values of an enum, or the constants of a `Keyword`, in a file of Shared/Contract."""
+    source = (ROOT / "Shared" / "Contract" / f"{file}.swift").read_text(encoding="utf-8")
+    if keyword := re.search(rf"(?ms)^( *)\w+ struct {enum}: Keyword {{(.*?)^\1}}", source):
+        return set(re.findall(r'static let \w+: Self = "(\w+)"', keyword[2]))
+    body = enum_body(source, enum)
     declarations = re.findall(r"\bcase ((?:.*,\n)*.*)", body)
     return {value or name for line in declarations for name, value in re.findall(r'(\w+)(?: = "(.*?)")?', line)}
 

@@ -7,7 +7,7 @@ import pytest
 from harness import ROOT
 
 from .contract import CONTRACT
-from .swift_sources import cases, constants, enum_body, literals, text
+from .swift_sources import cases, constants, enum_body, text
 
 TEXTS = (ROOT / "docs/integrating/texts.md").read_text(encoding="utf-8")
 COMMON = CONTRACT.files["schemas/common.json"]["$defs"]
@@ -15,10 +15,8 @@ LETTER_HEADERS = CONTRACT.files["schemas/dead-letter.headers.json"]["properties"
 # Customers never see these codes, so the page of texts names them without a text.
 OPERATOR_CODES = {"seats_below_taken", "seats_taken", "wrong_state"}
 # A quote's `reason` is about the flight. It can be any reason for a rejection except these.
-NOT_ABOUT_THE_FLIGHT = {"invalid_request", "expired", "unknown_destination", "price_changed", "group"}
-# The cases of SaleRefusal that only refuse commands.
-NOT_REJECTIONS = {"wrong_origin", "too_many_holds"}
-# Other enumerations: the Swift file in Shared/Contract, the enum, the schema, and the field or definition.
+NOT_ABOUT_THE_FLIGHT = {"invalid_request", "expired", "unknown_destination", "hold_used", "price_changed", "group"}
+# Other enumerations: the Swift file in Shared/Contract, the type, the schema, and the field or definition.
 ENUMERATIONS = [
     ("Commands/Comments", "Sentiment", "query.comments", "sentiment"),
     ("Commands/Comments", "Sentiment", "query.comments.answer", "sentiment"),
@@ -60,11 +58,8 @@ def test_reasons_for_dead_letters():
     assert reasons - set(re.findall(r"\w+", LETTER_HEADERS["caramelo-reason"]["description"])) == set()
 
 
-# A public enum gets no new case, so newer codes and reasons are cases of SaleRefusal, or string literals. The schemas
-# say which list each literal belongs to.
 def test_reasons_for_rejections():
-    reasons = cases("Events/BookingOutcome", "Reason") | (cases("Values/SaleRefusal", "SaleRefusal") - NOT_REJECTIONS)
-    reasons |= literals("rawReason") - _listed("booking.changed", "reason")
+    reasons = cases("Events/BookingOutcome+Reason", "Reason") - {"exchanged"}
     assert _listed("common", "reason") == reasons
     assert _listed("booking.rejected", "reason") == reasons
     assert _listed("query.quote.answer", "reason") == reasons - NOT_ABOUT_THE_FLIGHT
@@ -74,19 +69,18 @@ def test_reasons_for_rejections():
 
 def test_reasons_for_changes():
     listed = _listed("booking.changed", "reason")
-    assert listed == cases("Commands/BookingChange", "Reason") | (literals("rawReason") & listed)
+    assert listed == cases("Events/BookingChanged", "Reason")
     assert _first_column(TEXTS, "## Why a booking was changed") == listed
 
 
 def test_problem_codes():
     listed = set(_values(COMMON["problem"], "code"))
-    assert listed == cases("Validation/Problems", "Code") | (literals("rawCode") & listed)
+    assert listed == cases("Validation/Problems", "Code")
     assert _first_column(TEXTS, "## What is wrong with a field") == listed
 
 
 def test_refusal_codes():
-    codes = cases("Commands/Commands", "Code") | cases("Values/SaleRefusal", "SaleRefusal")
-    codes |= literals("rawCode") - set(_values(COMMON["problem"], "code"))
+    codes = cases("Commands/CommandReply+Code", "Code")
     assert set(COMMON["code"]["enum"]) == codes
     assert {code for name in CONTRACT.schema_names if name.endswith(".answer") for code in _listed(name, "code")} == codes
     assert _first_column(CONTRACT.document["info"]["description"]) == codes, "see .dev/generate/asyncapi_parts/base.yaml"

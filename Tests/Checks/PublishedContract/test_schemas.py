@@ -1,7 +1,11 @@
 """The schemas are valid, all references resolve, and the examples fit their schemas."""
 
+import copy
+
 import jsonschema
 import pytest
+
+from routes import ROUTES
 
 from .contract import CONTRACT
 
@@ -9,7 +13,8 @@ from .contract import CONTRACT
 ANNOTATIONS = {"$ref", "title", "description", "default"}
 KEYWORDS = set(
     "$schema $id $defs $ref title description default type enum const minimum maximum minLength maxLength pattern "
-    "format minItems maxItems uniqueItems items required properties additionalProperties allOf anyOf oneOf if then else".split()
+    "format minItems maxItems uniqueItems items required properties patternProperties additionalProperties allOf anyOf "
+    "oneOf if then else".split()
 )
 
 
@@ -42,7 +47,7 @@ def test_examples_are_valid():
     for path, body in CONTRACT.examples().items():
         name = CONTRACT.schema_of(path)
         assert name, f"{path} has no schema"
-        # The services send only the listed fields, and ignore unknown fields that they receive.
+        # The schemas of replies and events allow the fields of later releases, but this release sends only those listed.
         errors = CONTRACT.errors(body, name, strict=name.endswith(".answer") or CONTRACT.is_event(name))
         assert not errors, path
 
@@ -56,6 +61,30 @@ def test_invalid_examples_are_invalid_in_the_expected_fields():
     assert CONTRACT.invalid_examples()
     for path, entry in CONTRACT.invalid_examples().items():
         assert CONTRACT.problem_fields(entry["body"], "booking.request") == entry["problems"], path
+
+
+# The services of two releases ask each other for their health, so that query ignores unknown fields.
+@pytest.mark.parametrize("key", [route.key for route in ROUTES if route.senders and not route.key.startswith("query.health.")])
+def test_commands_and_queries_refuse_unknown_fields(key):
+    for path, example in CONTRACT.examples(key).items():
+        body = copy.deepcopy(example)
+        elements = [item for value in body.values() if isinstance(value, list) for item in value if isinstance(item, dict)]
+        for target in [body, *elements]:
+            target.update({"x_order": 7, "$type": "Order", "@class": "Order", "_links": {}, "colour": None})
+            assert not CONTRACT.errors(body, key), path
+            target["colour"] = "red"
+            assert CONTRACT.errors(body, key), path
+            del target["colour"]
+
+
+def test_a_replacement_has_the_fields_of_a_request():
+    """JSON Schema cannot extend an object that refuses unknown fields, so the schema of an exchange repeats them."""
+    request = CONTRACT.files["schemas/booking.request.json"]
+    replacement = CONTRACT.files["schemas/trip.exchange.json"]["properties"]["requests"]["items"]
+    assert replacement["required"] == [*request["required"], "replaces"]
+    assert list(replacement["properties"]) == [*request["properties"], "replaces"]
+    inherited = {"flight_id", "has_pet", "has_promotion"}
+    assert {name for name, field in request["properties"].items() if replacement["properties"][name] != field} == inherited
 
 
 def _walk_references(node):
@@ -74,7 +103,7 @@ def _subschemas(schema, place):
     if not isinstance(schema, dict):
         return
     yield place, schema
-    for key in ("$defs", "properties"):
+    for key in ("$defs", "properties", "patternProperties"):
         for name, part in schema.get(key, {}).items():
             yield from _subschemas(part, f"{place}/{name}")
     for key in ("items", "additionalProperties", "if", "then", "else"):
