@@ -49,12 +49,12 @@ has_no_mutex() {
     return 1
 }
 
-# Keeps private synonyms for the glossary's terms out of declarations. RetryLadder is a released public type.
+# Keeps private synonyms for the glossary's terms out of declarations.
 has_no_retired_names() {
     local words='Asker|Checkup|Gatekeeper|Judge|Mend|News|Patience|Rung|Say|Takings|Truth|Turn|Visit|Witness'
     local declaration='^[^/"]*\b(actor|case|class|enum|func|let|protocol|struct|var) '
-    grep -rnE "$declaration(${words,,}|\w*($words))s?([^a-z]|\$)" --include='*.swift' --exclude=RetryLadder.swift \
-        --exclude-dir=.build Services Shared || return 0
+    grep -rnE "$declaration(${words,,}|\w*($words))s?([^a-z]|\$)" --include='*.swift' --exclude-dir=.build \
+        Services Shared || return 0
     say "Error: use the terms of docs/glossary.md in these names"
     return 1
 }

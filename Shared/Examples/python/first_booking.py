@@ -41,6 +41,4 @@ reply = json.loads(body)
 booking = reply.get("bookings", [{}])[0]
 if booking.get("status") != "confirmed":
     sys.exit(f"not booked: {body.decode()}")
-if reply["publisher"] != parameters.credentials.username or "ignored" in reply:
-    sys.exit(f"booked, but not as intended: {body.decode()}")
 print(f"confirmed: booking {booking['booking_number']}")

@@ -17,7 +17,7 @@ from checkout import Checkout, messages, settle
 from shop import Shop
 from workflow import Object, Workflow, departure, money, run
 
-# The fields that an exchange must repeat. A new booking inherits the phone number and the language.
+# The passenger, and the options from which the checkout computes the new price.
 COPIED = ("passenger_name", "passenger_age", "email", "has_pet", "has_promotion")
 
 

@@ -2,7 +2,6 @@
 
 import json
 import os
-import sys
 import uuid
 from typing import Any
 
@@ -44,7 +43,5 @@ class Shop:
                 is_pending = key in ("booking.request", "booking.group", "trip.exchange") and any(
                     booking.get("status") == "pending" for booking in found.get("bookings", [found]))
                 if properties.correlation_id == identity and not is_pending:
-                    if found.get("ignored") or key == "booking.group" and found.get("publisher", self.name) != self.name:
-                        print(f"warning: check `ignored` and `publisher` in {found}", file=sys.stderr)
                     return dict(found)
         raise TimeoutError(f"no answer to {key}")

@@ -6,7 +6,7 @@ let caramelo = Context.environment["CARAMELO_URL"] ?? "https://git.example.com/c
 
 let package = Package(
     name: "booking",
-    dependencies: [.package(url: caramelo, from: "1.0.0")],
+    dependencies: [.package(url: caramelo, from: "2.0.0")],
     targets: [
         .executableTarget(name: "booking", dependencies: [.product(name: "CarameloClient", package: "caramelo")])
     ]

@@ -29,6 +29,11 @@ def new_flight(shop, seats):
     return flight
 
 
+def rejections(reply):
+    """The reason and the invalid fields of each booking of a group or an exchange."""
+    return [(booking.get("reason"), [problem["field"] for problem in booking.get("problems", [])]) for booking in reply["bookings"]]
+
+
 def test_name_owns_the_hold_the_booking_and_the_refund(shop):
     flight = new_flight(shop, seats=1)
     assert shop.ask("query.flight.shop-7", {"flight_id": flight})["seats_free"] == 1
@@ -42,20 +47,20 @@ def test_name_owns_the_hold_the_booking_and_the_refund(shop):
     assert shop.ask("query.history.shop-7", {"request_id": "own"})["steps"][-1]["by"] == "shop-7"
 
 
-@pytest.mark.parametrize("seats, status", [(2, "confirmed"), (1, "rejected")])
-def test_reply_to_a_group_names_an_unknown_hold(shop, seats, status):
+@pytest.mark.parametrize("seats", [2, 1])
+def test_group_with_an_unknown_hold_is_rejected(shop, seats):
     flight = new_flight(shop, seats)
     assert shop.ask("seats.hold.shop-7", {"hold_id": flight, "flights": [{"flight_id": flight, "seats": 1}]})["ok"]
     requests = [request(f"{flight}.{hold}", flight_id=flight, hold_id=hold) for hold in (flight, "mistyped")]
-    reply = shop.reply(shop.send("booking.group.shop-7", {"group_id": flight, "requests": requests}))
-    assert (reply["bookings"][1]["status"], reply.get("ignored")) == (status, ["requests[1].hold_id"])
+    reply = shop.ask("booking.group.shop-7", {"group_id": flight, "requests": requests})
+    assert rejections(reply) == [("group", []), ("invalid_request", ["hold_id"])]
 
 
-def test_reply_to_a_group_names_a_hold_for_another_flight(shop):
+def test_group_with_a_hold_for_another_flight_is_rejected(shop):
     held, other = new_flight(shop, seats=1), new_flight(shop, seats=1)
     assert shop.ask("seats.hold.shop-7", {"hold_id": held, "flights": [{"flight_id": held, "seats": 1}]})["ok"]
     group = {"group_id": other, "requests": [request(other, flight_id=other, hold_id=held)]}
-    assert shop.reply(shop.send("booking.group.shop-7", group)).get("ignored") == ["requests[0].hold_id"]
+    assert rejections(shop.ask("booking.group.shop-7", group)) == [("invalid_request", ["hold_id"])]
 
 
 @pytest.mark.parametrize("key, publisher", [("booking.group.shop-7", "shop-7"), ("booking.group", "unknown")])
@@ -63,7 +68,7 @@ def test_reply_to_a_group_names_its_publisher(shop, key, publisher):
     assert shop.ask(key, {"group_id": publisher, "requests": [request(f"of-{publisher}")]})["publisher"] == publisher
 
 
-@pytest.mark.parametrize("field, value", [("phone", 600123456), ("has_pet", True)])
+@pytest.mark.parametrize("field, value", [("phone", 600123456), ("language", "Spanish"), ("pet", True)])
 def test_refusal_names_the_field_that_was_sent(shop, field, value):
     reply = shop.ask("trip.change.shop-7", {"request_ids": ["any"], field: value})
     assert [problem["field"] for problem in reply["problems"]] == [field]
@@ -71,8 +76,8 @@ def test_refusal_names_the_field_that_was_sent(shop, field, value):
 
 @pytest.mark.parametrize("command", [["cancel", "--yes"], ["trip", "cancel", "--yes"], ["comment"]], ids=" ".join)
 def test_command_without_a_question_reads_digits_as_an_id_on_a_terminal(installation, shop, command):
-    shop.ask("booking.request", request("9000001"))
-    stranger = shop.ask("booking.request", request(uuid.uuid4().hex))
+    shop.ask("booking.request", request("9000001", destination="Cartagena"))
+    stranger = shop.ask("booking.request", request(uuid.uuid4().hex, destination="Cartagena"))
     arguments = [str(stranger["booking_number"]), *(["Late"] if command == ["comment"] else []), "--timeout", "2"]
     terminal, attached = pty.openpty()
     with open(terminal, "rb"), open(attached, "wb"):
@@ -80,11 +85,11 @@ def test_command_without_a_question_reads_digits_as_an_id_on_a_terminal(installa
     assert shop.ask("query.booking", {"request_id": stranger["request_id"]})["status"] == "confirmed"
 
 
-def test_reply_to_an_exchange_names_an_unknown_hold(shop):
+def test_exchange_with_an_unknown_hold_is_rejected(shop):
     flight = new_flight(shop, seats=1)
     shop.ask("booking.request.shop-7", request("old", flight_id=flight))
     exchange = {"requests": [request("new", replaces="old", flight_id=flight, hold_id="mistyped")], "wait_for_request": False}
-    assert shop.reply(shop.send("trip.exchange.shop-7", exchange)).get("ignored") == ["requests[0].hold_id"]
+    assert rejections(shop.ask("trip.exchange.shop-7", exchange)) == [("invalid_request", ["hold_id"])]
 
 
 @pytest.mark.parametrize("key, body", [
@@ -94,5 +99,5 @@ def test_reply_to_an_exchange_names_an_unknown_hold(shop):
 def test_command_need_not_wait_for_a_request(shop, key, body):
     waiting = shop.send("trip.cancel.shop-7", {"request_ids": [f"unknown-{key}"]})
     assert shop.reply(shop.send(f"{key}.shop-7", body | {"wait_for_request": False}))["code"] == "not_found"
-    assert shop.ask("booking.request.shop-7", request(f"unknown-{key}"))
+    assert shop.ask("booking.request.shop-7", request(f"unknown-{key}", destination="Cartagena"))
     assert shop.reply(waiting) == {"ok": True}, "the default still waits"

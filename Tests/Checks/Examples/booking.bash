@@ -2,7 +2,7 @@
 
 # check_booking LANGUAGE PROGRAM: for the program in Swift, and `simplest` and `robust` of releases up to 0.6.
 check_booking() {
-    expect "confirmed, with its price" 0 "confirmed: booking *395600" "$@"
+    expect "confirmed, with its price" 0 "confirmed: booking *292000" "$@" "Santa Marta"
     expect "unknown destination" 1 unknown_destination "$@" Atlantis
     expect "invalid age" 1 passenger_age "$@" Cali 200
 }
@@ -28,7 +28,7 @@ check_swift_booking() {
     start_background swift booking listen
     expect_lines "swift, booking: listens $1" 1 '^listening'
     REQUEST_ID=$id expect "books, looks up and cancels $1" 0 \
-        $'price: 395600.00 COP\nconfirmed: booking *\ndecided at *\ncancelled' swift booking
+        $'price: 292000.00 COP\nconfirmed: booking *\ndecided at *\ncancelled' swift booking "Santa Marta"
     # Else there is nothing to wait for.
     if [[ $printed == *cancelled ]]; then
         for event in confirmed cancelled; do

@@ -16,7 +16,7 @@ bookings_of() {
 expect_confirmed_despite() {
     local email="$1.swift.$RANDOM$RANDOM@example.com"
     start_proxy "$1"
-    AMQP_URL=$proxy_url expect "confirmed though $2" 0 confirmed swift booking Cali 30 "$email"
+    AMQP_URL=$proxy_url expect "confirmed though $2" 0 confirmed swift booking "Santa Marta" 30 "$email"
     expect_fault "swift, booking: $2"
     expect_equal "swift, booking: $2: no second booking" "$(bookings_of "$email")" 0
 }

@@ -94,7 +94,8 @@ build_example() {
 # As other teams build it: outside this checkout, from a git URL, here of a repository with the files as they are now. Another
 # package has modules with likely names, which ours must not have. What was compiled is kept for the next time.
 build_swift() (
-    local kept=$root/.local/examples package=$work/swift module
+    local kept=$root/.local/examples package=$work/swift module major
+    major=$(sed -n 's/.*from: "\([0-9]*\)\..*/\1/p' swift/Package.swift)
     mkdir -p "$kept"
     exec 9>"$kept/lock"
     flock 9
@@ -105,7 +106,7 @@ build_swift() (
         git diff --cached --quiet || git -c user.name=check -c user.email=check@localhost -c commit.gpgsign=false \
             commit --quiet --no-verify --message "The files as they are now"
         # Each commit is a version of its own, because SwiftPM remembers the commit of a version.
-        git -c tag.gpgsign=false tag --force "1.0.$(git log -1 --format=%ct)" >/dev/null
+        git -c tag.gpgsign=false tag --force "$major.0.$(git log -1 --format=%ct)" >/dev/null
     ) || return
     for module in Client Contract Redis; do
         mkdir -p "$work/neighbour/Sources/$module"

@@ -3,7 +3,7 @@
 # check_refused_orders LANGUAGE PROGRAM: the listener runs in the background.
 check_refused_orders() {
     local id=$publisher.refused found
-    AMQP_URL=$admin_url bookings request --id "$id.1" --name Otto --age 40 --email otto@example.com --destination Cali \
+    AMQP_URL=$admin_url bookings request --id "$id.1" --name Otto --age 40 --email otto@example.com --destination "Santa Marta" \
         --timeout "$HANG" >/dev/null </dev/null
     sql "INSERT INTO orders SELECT '$id.1', jsonb_pretty(request::jsonb || '{\"request_id\": \"$id.1\"}')
         FROM orders WHERE request_id = '$publisher.2' UNION ALL VALUES ('$id.2', 'no JSON')"

@@ -1,10 +1,10 @@
 # What the bulk publisher shares with the program `shop` of releases up to 0.6. It runs within `as_shop`.
 
-# Adds 20 orders to the table. Order 7 has an impossible age.
+# Adds 20 orders to the table. Order 7 has an impossible age. They name no flight, so no check may schedule one to Santa Marta.
 add_orders() {
     psql -X -q -d "$SHOP_DATABASE" <<END
 INSERT INTO orders SELECT '$publisher.' || n, format('{"request_id": "$publisher.%s", "passenger_name": "Ñandú O''Brien", '
-    '"passenger_age": %s, "email": "shop@example.com", "destination": "Cali"}', n, CASE n WHEN 7 THEN 200 ELSE 30 END)
+    '"passenger_age": %s, "email": "shop@example.com", "destination": "Santa Marta"}', n, CASE n WHEN 7 THEN 200 ELSE 30 END)
 FROM generate_series(1, 20) n;
 END
 }

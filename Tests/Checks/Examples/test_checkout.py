@@ -82,7 +82,7 @@ def test_hold_keeps_seat_and_fare(stage):
 def test_refusal_is_refunded(stage):
     stage.prepare()
     stage.crash(PAID)
-    stage.operator.ask("booking.request", {**ANA, "destination": "Cali", "request_id": f"{stage.key()}.1"})
+    stage.operator.ask("booking.request", {**ANA, "destination": "Santa Marta", "request_id": f"{stage.key()}.1"})
     stage.assert_recovery("failed", "request_id_reused", payment=(PRICE, PRICE))
 
 

@@ -36,7 +36,7 @@ def test_show(stage):
 
 def test_a_stranger_sees_and_changes_nothing(stage):
     stage.buy()
-    foreign = stage.operator.ask("booking.request", {**ANA, "destination": "Cali", "request_id": stage.order})
+    foreign = stage.operator.ask("booking.request", {**ANA, "destination": "Santa Marta", "request_id": stage.order})
     for number, email in [(stage.number, "other@example.com"), (stage.number, ""), ("0", EMAIL),
                           (str(foreign["booking_number"]), EMAIL)]:
         assert stage.manage("show", number, email) == (1, "not_found\n")

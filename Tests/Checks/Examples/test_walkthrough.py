@@ -84,7 +84,7 @@ class Reader:
 
     def publishing(self, _text, bulk, _generate_types):
         publish, listen = bulk.splitlines()
-        order = request(f"{self.name}.bulk", destination="Lisbon")
+        order = request(f"{self.name}.bulk", destination="Lisbon", flight_id=self.first_flight)
         psql(self.database, f"INSERT INTO orders VALUES ('{order['request_id']}', '{json.dumps(order)}')")
         assert self.publisher.paste(publish) == "published: 1\n"
         with self.publisher.listening(listen, f"^confirmed {order['request_id']}"):

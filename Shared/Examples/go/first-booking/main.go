@@ -70,9 +70,7 @@ func main() {
 			log.Fatal("the connection is lost: ", <-closed)
 		}
 		var answer struct {
-			Publisher string
-			Ignored   []string
-			Bookings  []struct {
+			Bookings []struct {
 				Status string
 				Number int64 `json:"booking_number"`
 			}
@@ -80,9 +78,6 @@ func main() {
 		check(json.Unmarshal(reply.Body, &answer))
 		if len(answer.Bookings) == 0 || answer.Bookings[0].Status != "confirmed" {
 			log.Fatalf("not booked: %s", reply.Body)
-		}
-		if answer.Publisher != address.Username || len(answer.Ignored) > 0 {
-			log.Fatalf("booked, but not as intended: %s", reply.Body)
 		}
 		fmt.Println("confirmed: booking", answer.Bookings[0].Number)
 	case back := <-returned:

@@ -84,7 +84,7 @@ func listen(_ client: BookingClient) async throws {
         // The stream skips unknown events, but a known event may still have a status that this version cannot decode.
         guard let outcome = try? announcement.outcome() else { continue }
         // An event may arrive twice, with the same eventID. A booking's latest change has the highest number.
-        let changed = try? JSON.decode(BookingChanged.self, from: announcement.message.body)
+        let changed = try? JSONDecoder().decode(BookingChanged.self, from: Data(announcement.message.body))
         printLine("\(outcome.event) \(outcome.requestID)" + (changed.map { " change \($0.change)" } ?? ""))
     }
 }
