@@ -114,10 +114,9 @@ services:
     environment:
       <<: *environment
       DATABASE_URL: postgres://postgres@postgres:5432/bookings
-      PUBLISH_BOOKING_CHANGED: ${PUBLISH_BOOKING_CHANGED:-1}
       SAMPLE_DESTINATIONS: ${SAMPLE_DESTINATIONS:-}
       LOYALTY_POINT_AMOUNT: ${LOYALTY_POINT_AMOUNT:-}
-      REQUIRE_FLIGHT: ${REQUIRE_FLIGHT:-0}
+      REQUIRE_FLIGHT: ${REQUIRE_FLIGHT:-}
       HOLD_MAX_SECONDS: ${HOLD_MAX_SECONDS:-1800}
       HOLD_MAX_SEATS: ${HOLD_MAX_SEATS:-2000}
     depends_on: {rabbitmq: {condition: service_healthy}, postgres: {condition: service_healthy}}
