@@ -37,6 +37,8 @@ DELIVERY_LIMIT = 1_000_000
 # RabbitMQ 4.3 refuses definitions that contain a longer regular expression.
 MAX_PATTERN_LENGTH = 1024
 QUARANTINE = ".quarantine"
+# MovedBindings.marker, which keeps the services from declaring the bindings of 1.4.
+MARKER = "bookings.v2"
 
 
 def load(name: str) -> dict:
@@ -57,7 +59,7 @@ def pattern(names) -> str:
 
 def topology() -> tuple:
     """Returns the exchanges, queues, bindings of queues and of exchanges, and the queues that each service consumes and creates."""
-    exchanges, queues, bindings, consumed, made = {"bookings": "topic"}, {}, [], {}, {}
+    exchanges, queues, bindings, consumed, made = {"bookings": "topic", MARKER: "fanout"}, {}, [], {}, {}
     guarded, sources = [], set()
     for channel in {**load("channels.yaml"), **load("queues.yaml")}.values():
         amqp = channel.get("bindings", {}).get("amqp", {})

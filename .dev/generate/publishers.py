@@ -13,8 +13,6 @@ OWN_QUEUE = f"^({REPLY_QUEUES})$"
 READABLE_REPLIES = rf"{REPLY_QUEUES}|amq\.rabbitmq\.reply-to\..*"
 # These users have other permissions, and the keys of the services' events begin with `booking`.
 RESERVED_NAMES = [*ALL, "booking", "upstream", "operator", "monitor", "guest", "unknown"]
-# The keys of 0.2, which reach every publisher's bookings.
-OLD_KEYS = r"booking\.(cancel|group_cancel)|query\.booking"
 
 Objects = list[dict[str, object]]
 
@@ -40,8 +38,8 @@ def templates() -> dict[str, Objects]:
         "publisher_permissions": permissions(f"bookings|{bindable}"),
         "publisher_paused": permissions(bindable),
         "publisher_topics": topics(keys),
-        "publisher_old_topics": topics(f"{keys}|{OLD_KEYS}"),
         # It only repeats the queue's limit. With a sufficient priority, it keeps a broker's default policy from the queue.
+        # The policy outlives its publisher, as the broker's record that the name has been used.
         "publisher_policies": [{"vhost": "/", "name": "caramelo-outcomes-@", "pattern": r"^@\.outcomes$", "apply-to": "queues",
                                 "priority": 0, "definition": {"delivery-limit": arguments["x-delivery-limit"]}}],
         "publisher_queues": [{"name": "@.outcomes", "vhost": "/", "durable": True, "auto_delete": False, "arguments": arguments}],

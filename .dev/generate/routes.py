@@ -21,7 +21,9 @@ class Route(NamedTuple):
 def _read() -> list[Route]:
     routes = []
     for row in json.loads((ROOT / "Shared" / "AsyncAPI" / "routes.json").read_text(encoding="utf-8")):
-        routes.append(Route(row["key"], False, row["kind"], row["queues"], row["senders"]))
+        # The former queue keeps its policy, because it receives the command until the bindings have moved.
+        queues = row["queues"] + ([row["formerQueue"]] if "formerQueue" in row else [])
+        routes.append(Route(row["key"], False, row["kind"], queues, row["senders"]))
         if named := row.get("named"):
             routes.append(Route(row["key"], True, row["kind"], [named["queue"]], named["senders"]))
     return routes

@@ -1,17 +1,15 @@
 import CarameloAMQP
 import CarameloContract
-import CarameloLocking
 
 extension BookingClient {
     /// Publishes messages until the broker has confirmed them, or until `promise` has a result.
     ///
-    /// If the broker refuses the `user_id`, a message is republished without it. If the broker refuses a routing key,
-    /// the key's other form is tried once.
+    /// If the broker refuses the `user_id`, a message is republished without it. If the broker refuses a publisher's
+    /// routing key without its name, the name is added.
     func send<Value>(
         _ messages: [ClientMessage], replyTo: String? = nil, for promise: Promise<Value>
     ) async -> Result<Void, ClientError> {
         await connection.start()
-        let refusedKeys = Locked<Set<String>>([])
         do {
             if messages.contains(where: Sender.needsOwnQueueCheck) { try await detectOwnQueue() }
             let publications = messages.map { sender.publication(of: $0, replyTo: replyTo) }
@@ -19,11 +17,8 @@ extension BookingClient {
                 let retries = try unconfirmed.map { message, reason in
                     if reason.isWrongLogin { return sender.withoutLogin(message) }
                     guard let error = reason.error(for: message.routingKey) else { return message }
-                    guard case .refused = error, let other = sender.withOtherKey(message),
-                        refusedKeys.withLock({ !$0.contains(other.routingKey) })
-                    else { throw error }
-                    refusedKeys.withLock { _ = $0.insert(message.routingKey) }
-                    return other
+                    guard case .refused = error, let named = sender.withNamedKey(message) else { throw error }
+                    return named
                 }
                 if promise.isFinished { throw ClientError.closed }
                 return retries

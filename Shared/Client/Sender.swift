@@ -14,12 +14,13 @@ final class Sender: Sendable {
         /// Whether the broker has refused the login as `user_id`, as it does if it authenticates by token or
         /// certificate.
         var isLoginRefused = false
-        /// The form to try first for each plain routing key, after the broker has refused the other form.
-        var preferredKeys: [String: String] = [:]
+        /// Whether the broker has refused a key without the name, which identifies a publisher that has no queue.
+        var isPlainKeyRefused = false
     }
 
     let login: String
     private let name: String
+    private let isNeverPublisher: Bool
     private let state: Locked<State>
 
     /// The logins that never belong to a publisher. Inspecting their queues would only add an error to the broker's
@@ -37,7 +38,7 @@ final class Sender: Sendable {
     init(login: String, name: String, isService: Bool) {
         self.login = login
         self.name = name
-        let isNeverPublisher = isService || Self.sharedLogins.contains(login)
+        isNeverPublisher = isService || Self.sharedLogins.contains(login)
         state = Locked(State(hasOwnQueue: isNeverPublisher ? false : nil))
     }
 
@@ -54,7 +55,7 @@ final class Sender: Sendable {
 
     /// Whether ``hasOwnQueue`` must be known before a message is published.
     static func needsOwnQueueCheck(for message: ClientMessage) -> Bool {
-        keysThatStorePublisher.contains(message.routingKey) || RoutingKey.hasPublisherForm(message.routingKey)
+        keysThatStorePublisher.contains(message.routingKey) || RoutingKey.needsPublisherName(message.routingKey)
     }
 
     /// Whether a shared login must omit `user_id`, so that the client's name becomes the message's publisher. A
@@ -74,23 +75,18 @@ final class Sender: Sendable {
         let key = message.routingKey
         var sent = publication.message
         if !state.withLock(\.isLoginRefused), isPublisher || !Self.usesPublisherName(message) { sent.login = login }
-        let prefersPublisherKey = hasOwnQueue == true && RoutingKey.hasPublisherForm(key)
-        let defaultKey = prefersPublisherKey ? RoutingKey.own(key, of: login) : key
-        return Publication(
-            sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? defaultKey)
+        let hasNamedKeys = state.withLock { $0.hasOwnQueue == true || $0.isPlainKeyRefused }
+        let isNamed = hasNamedKeys && RoutingKey.needsPublisherName(key)
+        return Publication(sent, to: publication.exchange, routingKey: isNamed ? RoutingKey.own(key, of: login) : key)
     }
 
-    /// Returns a refused message with the other form of its routing key, and prefers that form from now on.
-    ///
-    /// Users that were created before release 0.3 may use only the plain keys, and later users only the keys with their
-    /// name. An operator can change these permissions at any time.
-    /// - Returns: nil if the key has no other form.
-    func withOtherKey(_ refused: Publication) -> Publication? {
-        // The message's `type` is the plain routing key that the caller has given.
-        guard isPublisher, let plain = refused.message.type, RoutingKey.hasPublisherForm(plain) else { return nil }
-        let other = refused.routingKey == plain ? RoutingKey.own(plain, of: login) : plain
-        state.withLock { $0.preferredKeys[plain] = other }
-        return Publication(refused.message, to: refused.exchange, routingKey: other)
+    /// Returns a refused message with the login at the end of its routing key, and uses such keys from now on.
+    /// - Returns: nil if the login is not a publisher's, or if the key needs no name or has one.
+    func withNamedKey(_ refused: Publication) -> Publication? {
+        guard isPublisher, !isNeverPublisher, RoutingKey.needsPublisherName(refused.routingKey) else { return nil }
+        state.withLock { $0.isPlainKeyRefused = true }
+        let key = RoutingKey.own(refused.routingKey, of: login)
+        return Publication(refused.message, to: refused.exchange, routingKey: key)
     }
 
     /// Returns a refused message without its `user_id`, and omits `user_id` from all later messages.

@@ -38,20 +38,7 @@ extension Broker {
         guard let scope, case .own(let ownKey) = scope.reach(of: key) else {
             return try await client.ask(key, body, timeout: timeout)
         }
-        do throws(ClientError) {
-            return try await client.ask(ownKey, body, timeout: timeout)
-        } catch .refused where RoutingKey.split(ownKey).publisher != nil {
-            // Broker users from before 0.3 may use only the routing key without a publisher name. That key reaches
-            // every booking, so the owner is checked here first.
-            let requestID = (try? JSON.object(body))?["request_id"]?.string
-            var owner: String?
-            if let requestID { owner = try await client.owner(of: requestID, timeout: timeout) }
-            if let owner, owner != scope.name { return JSON.encode(CommandReply.failed(.notFound)) }
-            if owner == nil {
-                Output.error.line("bookings: this login may not send \(ownKey), so --publisher can't be checked.")
-            }
-            return try await client.ask(key, body, timeout: timeout)
-        }
+        return try await client.ask(ownKey, body, timeout: timeout)
     }
 }
 

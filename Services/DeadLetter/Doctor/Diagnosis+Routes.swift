@@ -6,14 +6,27 @@ import CarameloRuntime
 extension Diagnosis {
     /// Finds declared bindings that are missing, and undeclared bindings that affect Caramelo.
     mutating func checkBindings() {
-        for declared in topology.bindings where !has(declared) {
+        let unmoved = state.bindings.filter {
+            !$0.isToExchange && $0.destination == MovedBindings.formerQueue(of: $0.routingKey, on: $0.source)
+        }
+        let unmovedKeys = unmoved.map(\.routingKey).sorted()
+        if !unmoved.isEmpty {
+            add(
+                "bindings of 1.4",
+                "still route \(unmovedKeys.joined(separator: ", ")): these commands can overtake earlier commands",
+                fix: "when no service of 1.4 is left, \(Self.runSetup)")
+        }
+        for declared in topology.bindings where !has(declared) && !unmovedKeys.contains(declared.routingKey) {
             add(
                 "binding \(declared.exchange) → \(declared.destination)",
                 "'\(declared.routingKey)' is missing: such messages are returned, or silently bypass this queue",
                 fix: declareAgain)
         }
         for binding in state.bindings where !binding.source.isEmpty && !isDeclared(binding) {
-            guard let harm = harm(of: binding) else { continue }
+            let isUnmoved = unmoved.contains {
+                $0.destination == binding.destination && $0.routingKey == binding.routingKey
+            }
+            guard !isUnmoved, let harm = harm(of: binding) else { continue }
             add(
                 "binding \(binding.source) → \(binding.destination)",
                 "'\(binding.routingKey)' is not declared by Caramelo: \(harm)",
@@ -25,7 +38,7 @@ extension Diagnosis {
     mutating func checkPublisherBindings() {
         let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
         for (name, queue) in state.outcomeQueues {
-            let definitions = ShippedDefinitions.publisher(name, isPaused: false, hasOldKeys: false)
+            let definitions = ShippedDefinitions.publisher(name, isPaused: false)
             for binding in definitions where binding.kind == .binding && !bound.contains(binding.title) {
                 add(
                     "binding \(binding.fields.source) → \(queue.name)",

@@ -78,14 +78,14 @@ public enum RoutingKey {
     public static let queryAsk = "query.ask"
     /// The query for a customer's loyalty points (``CustomerQuery``).
     public static let queryCustomer = "query.customer"
-    /// The internal query for stored bookings that resemble the rows of an import (``AlikeQuery``).
+    /// The internal query for stored bookings that resemble the rows of an import (`AlikeQuery`).
     public static let queryAlike = "query.alike"
-    /// The internal query for the counts and checksums of the stored outcomes (``SettledQuery``).
+    /// The internal query for the counts and checksums of the stored outcomes (`SettledQuery`).
     public static let querySettled = "query.settled"
 
-    /// The event for a request that is stored and pending (``BookingAccepted``).
+    /// The event for a request that is stored and pending (`BookingAccepted`).
     public static let bookingAccepted = "booking.accepted"
-    /// The event for an accepted request that has been priced (``BookingPriced``).
+    /// The event for an accepted request that has been priced (`BookingPriced`).
     public static let bookingPriced = "booking.priced"
     /// The event for a confirmed booking (``BookingOutcome``).
     public static let bookingConfirmed = "booking.confirmed"
@@ -101,24 +101,24 @@ public enum RoutingKey {
     public static let candyAccounted = "candy.accounted"
     /// The event for the loyalty points of a confirmed booking (``LoyaltyAwarded``).
     public static let loyaltyAwarded = "loyalty.awarded"
-    /// The event for a dead letter with a kind of error that no unresolved dead letter has (``LetterGroupOpened``).
+    /// The event for a dead letter with a kind of error that no unresolved dead letter has (`LetterGroupOpened`).
     public static let letterGroupOpened = "dead-letter.group.opened"
     /// The event for the first confirmed booking of an e-mail address (``CustomerRegistered``).
     public static let customerRegistered = "customer.registered"
 
     /// The internal message with which booking-intake sends a checkpoint to stats and candy-accounting
-    /// (``FiguresCheckpoint``).
+    /// (`FiguresCheckpoint`).
     public static let figuresSettled = "figures.settled"
     /// The internal message with which candy-accounting forwards a checkpoint to stats, with the age limit for candies
-    /// added (``FiguresCheckpoint``).
+    /// added (`FiguresCheckpoint`).
     public static let figuresCheckpoint = "figures.checkpoint"
-    /// The internal message with which stats asks booking-intake to republish outcomes (``RebuildRequest``).
+    /// The internal message with which stats asks booking-intake to republish outcomes (`RebuildRequest`).
     public static let figuresReplay = "figures.replay"
-    /// The internal message with which booking-intake republishes outcomes for a rebuild (``RebuildBookings``).
+    /// The internal message with which booking-intake republishes outcomes for a rebuild (`RebuildBookings`).
     public static let bookingReplayed = "booking.replayed"
-    /// The internal message with which candy-accounting republishes candies for a rebuild (``RebuildCandies``).
+    /// The internal message with which candy-accounting republishes candies for a rebuild (`RebuildCandies`).
     public static let candyReplayed = "candy.replayed"
-    /// The internal message with which booking-intake reports an erasure to dead-letter (``CustomerForgotten``).
+    /// The internal message with which booking-intake reports an erasure to dead-letter (`CustomerForgotten`).
     public static let customerForgotten = "customer.forgotten"
     /// The internal message with which booking-intake asks notifier to send a booking's mail again.
     public static let mailRequested = "mail.requested"
@@ -126,7 +126,7 @@ public enum RoutingKey {
     public static let mailReported = "mail.reported"
     /// The internal message with which a service hands a refused event to booking-intake (``RefusedEvent``).
     package static let eventRefused = "event.refused"
-    /// The internal message with which booking-intake forwards a quote query to pricing (``QuoteFared``).
+    /// The internal message with which booking-intake forwards a quote query to pricing (`QuoteFared`).
     public static let quoteFared = "quote.fared"
 }
 
@@ -140,10 +140,15 @@ extension RoutingKey {
         return String(key.utf8.dropFirst(query.utf8.count + 1))
     }
 
-    /// Whether `key` is a plain routing key whose form `KEY.PUBLISHER` restricts the message. Aliases do not count,
-    /// because the client must also work with the services of 1.1, which have none.
+    /// Whether `key` is a plain routing key whose form `KEY.PUBLISHER` restricts the message. Aliases do not count.
     package static func hasPublisherForm(_ key: String) -> Bool {
         RouteTable.find(key).map { $0.route.named?.isAlias == false && $0.publisher == nil } ?? false
+    }
+
+    /// Whether `key` is a plain routing key that a publisher's user may send only as `KEY.PUBLISHER`.
+    package static func needsPublisherName(_ key: String) -> Bool {
+        guard let (route, publisher) = RouteTable.find(key), publisher == nil else { return false }
+        return route.named?.senders.contains(.publisher) == true && !route.senders.contains(.publisher)
     }
 
     /// Splits the key of a command or of `query.booking` into the plain key and the publisher's name, which is nil for

@@ -33,10 +33,10 @@ package enum ShippedDefinitions {
 
     /// A publisher's policy, queue, binding and permissions.
     /// - Parameter name: a valid publisher name, which needs no escaping in JSON or in a regular expression.
-    package static func publisher(_ name: String, isPaused: Bool, hasOldKeys: Bool) -> [Definition] {
+    package static func publisher(_ name: String, isPaused: Bool) -> [Definition] {
         let sections: [(Definition.Kind, String)] = [
             (.policy, "publisher_policies"), (.queue, "publisher_queues"), (.binding, "publisher_bindings"),
-            (.topicPermission, hasOldKeys ? "publisher_old_topics" : "publisher_topics"),
+            (.topicPermission, "publisher_topics"),
             (.permission, isPaused ? "publisher_paused" : "publisher_permissions"),
         ]
         return sections.flatMap { kind, section in objects(in: section, for: name).map { Definition(kind, $0) } }

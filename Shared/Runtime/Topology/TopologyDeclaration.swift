@@ -57,6 +57,7 @@ package struct TopologyDeclaration: Sendable {
     ///   not compared in a check.
     package func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         if topology.isOperators { return try checkAll(on: &connection) }
+        try MovedBindings.markNewInstallation(on: &connection, channel: channel)
         for part in parts { try declare(part, on: &connection, channel: channel) }
     }
 
@@ -82,7 +83,7 @@ package struct TopologyDeclaration: Sendable {
     /// messages.
     static let channel: UInt16 = 59
     /// The channel for the full check. It is separate, because the broker closes it each time access is refused.
-    private static let checkChannel: UInt16 = 60
+    static let checkChannel: UInt16 = 60
 
     /// Checks all parts that the broker user may inspect. From RabbitMQ 4.2.7 and 4.3.1 on, a user may inspect only the
     /// parts on which it has a permission.
@@ -144,7 +145,7 @@ package struct TopologyDeclaration: Sendable {
             try connection.declareQueueWithoutCounts(
                 queue.name, isPassive: isPassive, arguments: queue.arguments.mapValues(\.amqp), channel: channel)
         case .binding(let binding):
-            let name = binding.destination
+            let name = try MovedBindings.queue(of: binding, on: &connection)
             let source = binding.exchange
             let key = binding.routingKey
             if binding.isToExchange {

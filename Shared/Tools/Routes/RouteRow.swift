@@ -12,6 +12,7 @@ struct RouteRow: Encodable {
     let kind: String
     let type: String
     let queues: [String]
+    let formerQueue: String?
     let senders: [String]
     let named: Named?
     let exchange: String
@@ -26,6 +27,7 @@ struct RouteRow: Encodable {
         kind = route.kind.rawValue
         type = "\(route.type)"
         queues = route.queues
+        formerQueue = route.formerQueue
         senders = route.senders.map(\.rawValue)
         named = route.named.map { Named(queue: $0.queue, senders: $0.senders.map(\.rawValue), details: $0.details) }
         exchange = route.documentation.exchange

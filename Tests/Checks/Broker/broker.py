@@ -22,7 +22,7 @@ SETUP = ("broker", "setup")
 
 class Broker:
     def __init__(self, servers: Servers, binaries: Path) -> None:
-        self.api, self.env, self.binaries = servers.api, servers.env, binaries
+        self.servers, self.api, self.env, self.binaries = servers, servers.api, servers.env, binaries
         self.logins = {"AMQP_URL_" + role.upper().replace("-", "_"): self.url(user) for role, user in USERS.items()}
 
     def reset(self) -> None:
@@ -69,10 +69,10 @@ class Broker:
         assert done.returncode == 0, done
         return [json.loads(line) for line in done.stdout.splitlines()]
 
-    def connect(self, user: str, password: str = PASSWORD) -> pika.BlockingConnection:
+    def connect(self, user: str, password: str = PASSWORD, **properties: str) -> pika.BlockingConnection:
         return pika.BlockingConnection(pika.ConnectionParameters(
             "127.0.0.1", int(self.env["AMQP_PORT"]), VHOST, pika.PlainCredentials(user, password),
-            heartbeat=0, socket_timeout=HANG, stack_timeout=HANG))
+            client_properties=properties, heartbeat=0, socket_timeout=HANG, stack_timeout=HANG))
 
     def logs_in(self, user: str, password: str = PASSWORD) -> bool:
         try:

@@ -20,7 +20,6 @@ def broker(rabbitmq):
 @pytest.fixture
 def earlier_publishers(broker):
     """Publishers in the states that helm/publishers and operators have left."""
-    broker.import_publishers("--old-keys", "old")
-    broker.import_publishers("paused", "locked")
+    broker.import_publishers("active", "paused", "locked")
     broker.import_publishers("--pause", "paused")
     broker.api("DELETE", "permissions", VHOST, "locked")

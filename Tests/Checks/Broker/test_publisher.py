@@ -1,11 +1,13 @@
 """`bookings publisher`"""
 
 import contextlib
+import json
 
 import pika
 import pytest
 
-from harness import HANG
+from Chart import history
+from harness import HANG, ROOT, Installation, eventually, output_of, run
 from routes import ROUTES
 
 from .broker import SETUP, VHOST
@@ -36,7 +38,7 @@ def test_life_cycle(broker):
     before = broker.snapshot()
     first = broker.bookings("publisher", "add", "shop-7")[0]["password"]
     assert may_publish(broker, first)
-    assert not may_publish(broker, first, "booking.cancel")
+    assert not any(may_publish(broker, first, key) for key in ("booking.request", "booking.group", "booking.cancel", "seats.hold"))
     added = broker.snapshot()
     broker.import_publishers("--keep-password", "shop-7")
     assert broker.snapshot() == added, "helm/publishers has other definitions"
@@ -54,7 +56,43 @@ def test_life_cycle(broker):
     broker.publish("booking_outcomes", "shop-7.confirmed")
     with disconnects(broker, second):
         broker.bookings("publisher", "remove", "shop-7", "--discard-outcomes")
-    assert broker.snapshot() == before
+    assert [json.loads(item)[1]["name"] for item in broker.snapshot() ^ before] == ["caramelo-outcomes-shop-7"]
+
+
+@pytest.mark.parametrize("has_policy", [True, False])
+def test_removed_name_needs_a_hand_over(broker, tmp_path, has_policy):
+    broker.bookings("publisher", "add", "shop-7")
+    if not has_policy:
+        broker.api("DELETE", "policies", VHOST, "caramelo-outcomes-shop-7")
+    broker.bookings("publisher", "remove", "shop-7")
+    removed = broker.snapshot()
+    assert broker.bookings(*SETUP) == []
+    done = broker.run("bookings", "publisher", "add", "shop-7")
+    assert (done.returncode, done.stdout) == (1, "") and "--hand-over" in done.stderr
+    assert broker.snapshot() == removed
+
+    exported = tmp_path / "broker.json"
+    exported.write_text(json.dumps(broker.api("GET", "definitions")))
+    for arguments, status in ("shop-8 shop-7", 1), ("shop shop-77", 0), ("--hand-over shop-7", 0):
+        done = run(ROOT / "helm/publishers", "--existing", exported, *arguments.split())
+        assert (done.returncode, bool(done.stdout)) == (status, not status), arguments
+
+    assert may_publish(broker, broker.bookings("publisher", "add", "shop-7", "--hand-over")[0]["password"])
+
+
+def test_name_with_bookings_needs_a_hand_over(servers, binaries):
+    """1.4 has left no record of a removed publisher in the broker."""
+    with Installation.isolated(servers, binaries) as system:
+        system.start_all(["booking-intake", "pricing", "stats"])
+        name, env = f"shop-{system.name}", system.env | {"BROKER_ADMIN_URL": servers.env["ADMIN_URL"].replace("//", "//guest:guest@")}
+        output_of("bookings", "request", "--name", "Ana", "--age", "30", "--email", "ana@example.com", "--destination", "Cali",
+                  "--publisher", name, env=env)
+        eventually(lambda: json.loads(output_of("bookings", "report", "--json", env=env))["bookings_confirmed"], "the booking is counted")
+        done = run("bookings", "publisher", "add", name, env=env)
+        assert done.returncode == 1 and "has bookings" in done.stderr
+        for arguments in [f"new-{name}"], [name, "--hand-over"]:
+            done = run("bookings", "publisher", "add", *arguments, env=env)
+            assert (done.returncode, done.stderr) == (0, "")
 
 
 def test_every_key_takes_only_the_own_name_until_the_pause(broker):
@@ -66,15 +104,24 @@ def test_every_key_takes_only_the_own_name_until_the_pause(broker):
     assert not any(may_publish(broker, password, f"{key}.shop-7") for key in keys)
 
 
-def test_setup_updates_permissions_and_keeps_states(broker, earlier_publishers):
+def test_setup_revokes_old_keys_and_keeps_states(broker, earlier_publishers):
     before = broker.snapshot()
-    keys_of_0_2 = r"^(booking\.(request|cancel|group|group_cancel)|query\.(booking|quote|destinations?|flights?)|query\.(bookings|report)\.old)$"
-    broker.api("PUT", "topic-permissions", VHOST, "old", exchange="bookings", write=keys_of_0_2, read="^$")
+    keys_of_0_2 = r"^(booking\.(request|cancel|group|group_cancel)|query\.(booking|quote|destinations?|flights?)|query\.(bookings|report)\.active)$"
+    broker.api("PUT", "topic-permissions", VHOST, "active", exchange="bookings", write=keys_of_0_2, read="^$")
+    script_of_1_4 = history.read("1.4", "helm/publishers")
+    paused = output_of("bash", "-c", script_of_1_4, "publishers", "--pause", "paused")
+    broker.api("POST", "definitions", topic_permissions=[item | {"vhost": VHOST} for item in json.loads(paused)["topic_permissions"]])
     broker.api("PUT", "permissions", VHOST, "paused", configure=r"^amq\.gen-.*$", write=r"^(amq\.gen-.*)$",
                read=r"^(booking_outcomes|paused\.outcomes|amq\.gen-.*)$")
+    assert {step["object"]: step["revokes"] for step in broker.bookings(*SETUP, "--dry-run") if "revokes" in step} == {
+        "topic permissions of active on bookings": [
+            "booking.cancel", "booking.group", "booking.group_cancel", "booking.request", "query.booking"],
+        "topic permissions of paused on bookings": ["booking.group", "booking.request"]}
+    assert "paused on bookings, which revokes booking.group, booking.request" in broker.run("bookings", *SETUP, "--dry-run").stdout
+    assert listed(broker) == [("active", "active", "old"), ("locked", "paused", "current"), ("paused", "paused", "old")]
     broker.bookings(*SETUP)
     assert broker.snapshot() == before
-    assert listed(broker) == [("locked", "paused", "current"), ("old", "active", "old"), ("paused", "paused", "current")]
+    assert listed(broker) == [("active", "active", "current"), ("locked", "paused", "current"), ("paused", "paused", "current")]
 
 
 def test_setup_adds_direct_replies_to_a_publisher_of_1_0(broker):
@@ -90,8 +137,9 @@ def test_setup_adds_direct_replies_to_a_publisher_of_1_0(broker):
 
 def test_setup_keeps_narrowed_permissions(broker):
     password = broker.bookings("publisher", "add", "shop-7")[0]["password"]
-    broker.api("PUT", "topic-permissions", VHOST, "shop-7", exchange="bookings", write=r"^query\.flights$", read="^$")
-    assert "bookings publisher resume shop-7" in broker.run("bookings", *SETUP).stderr
+    broker.api("PUT", "topic-permissions", VHOST, "shop-7", exchange="bookings", write=r"^booking\.request$", read="^$")
+    warnings = broker.run("bookings", *SETUP).stderr
+    assert "bookings publisher resume shop-7" in warnings and "shop-7 may still send booking.request without" in warnings
     assert not may_publish(broker, password)
     broker.bookings("publisher", "resume", "shop-7")
     assert may_publish(broker, password)
@@ -101,4 +149,4 @@ def test_removal_spares_other_virtual_hosts(broker, earlier_publishers):
     broker.api("PUT", "permissions", "/", "paused", configure="", write="", read="")
     broker.bookings("publisher", "remove", "paused")
     assert [item["vhost"] for item in broker.api("GET", "users", "paused", "permissions")] == ["/"]
-    assert [name for name, *_ in listed(broker)] == ["locked", "old"]
+    assert [name for name, *_ in listed(broker)] == ["active", "locked"]

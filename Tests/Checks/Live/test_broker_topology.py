@@ -2,6 +2,7 @@
 
 import fnmatch
 
+from definitions import MARKER
 from PublishedContract.contract import CONTRACT, amqp_binding
 
 
@@ -16,7 +17,7 @@ def test_topology(running):
 
     exchanges, queues, bindings = _documented(ladders)
     assert exchanges == {exchange["name"]: {field: exchange[field] for field in ("type", "durable", "auto_delete", "arguments")}
-                         for exchange in all_exchanges if exchange["name"] and not exchange["name"].startswith("amq.")}
+                         for exchange in all_exchanges if exchange["name"] not in ("", MARKER) and not exchange["name"].startswith("amq.")}
     assert queues == {queue["name"]: {field: queue[field] for field in ("durable", "auto_delete", "arguments")}
                       for queue in all_queues if queue["name"] not in own}
     assert bindings == {(binding["source"], binding["destination"], binding["routing_key"])

@@ -47,7 +47,7 @@ class Shop:
         body = {"request_id": f"{self.name}.{number}", "passenger_name": "Ana", "passenger_age": 30, "destination": "Cali",
                 "email": f"{self.name}.{number}@example.com"}
         properties = pika.BasicProperties(user_id=self.name, delivery_mode=2)
-        return may(connection, lambda channel: channel.basic_publish("bookings", "booking.request", json.dumps(body), properties))
+        return may(connection, lambda channel: channel.basic_publish("bookings", f"booking.request.{self.name}", json.dumps(body), properties))
 
     def read_outcomes(self, connection, numbers):
         """Acknowledges outcomes until those of these requests have arrived. Returns the numbers of all that arrived."""

@@ -10,9 +10,9 @@ from harness import HANG, run
 
 from .users import PASSWORD, PUBLISHERS_SCRIPT, connect, logs_in, may, publishing
 
-OLD_KEYS = {"booking.cancel", "booking.group_cancel", "query.booking"}
+OLD_KEYS = {"booking.request", "booking.group", "booking.cancel", "booking.group_cancel", "query.booking"}
 NAMED = OLD_KEYS | {"booking.change", "booking.comment", "query.history", "seats.hold", "seats.release"}
-ALWAYS = {"booking.request", "booking.group", "query.quote"}
+ALWAYS = {"query.quote"}
 NEVER = {"booking.change", "booking.comment", "booking.cancel.other", "query.booking.other", "query.bookings", "flight.cancel",
          "query.history", "query.history.other", "query.find", "booking.resend", "seats.hold", "seats.hold.other",
          "seats.release", "seats.release.other"}
@@ -43,11 +43,7 @@ def test_publisher_of_0_2_moves_to_the_keys_with_its_name(broker):
         announce(b"before")
         listener = connection.channel()
 
-        assert apply(today, "--keep-password", "--old-keys") == ""
-        assert keys(connection) == ALWAYS | OLD_KEYS | named
-        assert logs_in(broker.url, name, password)
-
-        apply(today, "--keep-password")
+        assert apply(today, "--keep-password") == ""
         assert keys(connection) == ALWAYS | named
         assert logs_in(broker.url, name, password)
         # The queue of 0.2 has other arguments than today's.
@@ -63,7 +59,8 @@ def test_publisher_of_0_2_moves_to_the_keys_with_its_name(broker):
 
 
 @pytest.mark.parametrize("arguments", [
-    "--keep-pasword shop", "shop --keep-password", "--old-keys", "--pause --resume shop", "--rotate --old-keys shop"])
+    "--keep-pasword shop", "shop --keep-password", "--old-keys shop", "--pause --resume shop", "--rotate --hand-over shop",
+    "--existing missing.json shop"])
 def test_wrong_usage_prints_no_definitions(arguments):
     done = run(PUBLISHERS_SCRIPT, *arguments.split())
     assert done.returncode == 64 and '"permissions"' not in done.stdout

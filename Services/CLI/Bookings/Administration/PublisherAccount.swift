@@ -5,12 +5,19 @@ import CarameloManagement
 struct PublisherAccount {
     let name: String
     var isPaused = false
-    /// Whether the publisher may use the routing keys of 0.2.
-    var hasOldKeys = false
+    /// The keys that the user may still send without its name, although only `upstream` and `operator` should.
+    var oldKeys: [String] = []
 
     var status: String { isPaused ? "paused" : "active" }
     var queue: String { name + ".outcomes" }
-    var definitions: [Definition] { ShippedDefinitions.publisher(name, isPaused: isPaused, hasOldKeys: hasOldKeys) }
+    var definitions: [Definition] { ShippedDefinitions.publisher(name, isPaused: isPaused) }
+    /// The policy of the queue. It outlives the publisher, as the broker's record that the name has been used.
+    var policies: [Definition] { definitions.filter { $0.kind == .policy } }
+
+    /// Whether a definition is the permission that lists this publisher's routing keys.
+    func isKeyPermission(_ definition: Definition) -> Bool {
+        definition.user == name && definition.fields.text("exchange") == Exchange.bookings
+    }
 
     /// Returns the definitions that are missing or outdated on the broker. An existing queue is never included, because
     /// its limits can't be changed.
@@ -29,19 +36,25 @@ extension Inventory {
     /// outcomes, which is the same in every release.
     func publisher(_ name: String) -> PublisherAccount? {
         guard ShippedDefinitions.isValid(publisher: name), users[name]?.isAdministrator == false else { return nil }
-        let definitions = PublisherAccount(name: name).definitions
+        var account = PublisherAccount(name: name)
+        let definitions = account.definitions
         guard let outcomes = definitions.first(where: { $0.fields.text("exchange") == Exchange.bookingOutcomes }),
             self[outcomes].map(outcomes.isSatisfied) == true
         else { return nil }
-        return PublisherAccount(
-            name: name, isPaused: !mayWrite(Exchange.bookings, by: definitions.first { $0.kind == .permission }),
-            hasOldKeys: mayWrite(
-                RoutingKey.bookingCancel, by: definitions.first { $0.fields.text("exchange") == Exchange.bookings }))
+        let permission = definitions.first { $0.kind == .permission }.flatMap { self[$0] }
+        account.isPaused = permission?.allowsWriting(Exchange.bookings) != true
+        // A user without a topic permission may use any routing key.
+        let keyPermission = definitions.first(where: account.isKeyPermission).flatMap { self[$0] }
+        account.oldKeys = Self.keysThatNeedName.filter { keyPermission?.allowsWriting($0) ?? true }
+        return account
     }
 
+    private static let keysThatNeedName = RouteTable.all.map(\.key).filter(RoutingKey.needsPublisherName).sorted()
+}
+
+extension BrokerResource {
     /// RabbitMQ treats an empty pattern as a pattern that matches nothing.
-    private func mayWrite(_ name: String, by permission: Definition?) -> Bool {
-        guard let permission, let pattern = self[permission]?.text("write"), !pattern.isEmpty else { return false }
-        return (try? Regex(pattern).firstMatch(in: name)) != nil
+    fileprivate func allowsWriting(_ name: String) -> Bool {
+        !text("write").isEmpty && (try? Regex(text("write")).firstMatch(in: name)) != nil
     }
 }

@@ -17,7 +17,7 @@ extension PublisherCommand {
             abstract: "List the publishers with their status and unread outcomes.",
             discussion: """
                 The numbers are the broker's statistics, which lag by several seconds. A publisher with old keys may \
-                still use the routing keys of 0.2, which reach every publisher's bookings.
+                still create or reach bookings without its name; `bookings broker setup` revokes those keys.
                 """)
 
         @OptionGroup var admin: AdminOptions
@@ -27,7 +27,7 @@ extension PublisherCommand {
                 let rows = registry.inventory.publishers.map { account in
                     let queue = registry.queue(of: account)
                     return Row(
-                        name: account.name, status: account.status, keys: account.hasOldKeys ? "old" : "current",
+                        name: account.name, status: account.status, keys: account.oldKeys.isEmpty ? "current" : "old",
                         unread: queue?.number("messages"), consumers: queue?.number("consumers"))
                 }
                 guard admin.json else { return writeTable(rows) }

@@ -1,5 +1,4 @@
 import ArgumentParser
-import CarameloManagement
 
 /// The subcommand `bookings publisher`.
 struct PublisherCommand: ParsableCommand {
@@ -7,32 +6,6 @@ struct PublisherCommand: ParsableCommand {
         commandName: "publisher", abstract: "Manage the broker users of shops and other publishers.",
         discussion: AdminOptions.help,
         subcommands: [Add.self, List.self, Pause.self, Resume.self, Rotate.self, Remove.self])
-
-    struct Add: ParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Create a publisher's user and outcome queue, and print its password.",
-            discussion: "Never reuse a name: the new user would own the earlier publisher's bookings.")
-
-        @Argument(help: "The publisher's name.")
-        var name: String
-        @OptionGroup var admin: AdminOptions
-
-        func validate() throws {
-            guard ShippedDefinitions.isValid(publisher: name) else {
-                throw ValidationError("A publisher's name must have 1 to 64 characters out of A-Z a-z 0-9 _ -")
-            }
-            if ShippedDefinitions.reservedNames.contains(name) {
-                throw ValidationError("The name \(name) is reserved.")
-            }
-        }
-
-        func run() throws {
-            try admin.withPublishers { registry in
-                let password = try registry.add(PublisherAccount(name: name))
-                admin.print("\(name): \(password)", orJSON: ["name": name, "password": password])
-            }
-        }
-    }
 
     struct Pause: ParsableCommand {
         static let configuration = CommandConfiguration(
@@ -93,7 +66,10 @@ struct PublisherCommand: ParsableCommand {
     struct Remove: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Delete a publisher's user and outcome queue. Its bookings stay valid.",
-            discussion: "A user with permissions in other virtual hosts keeps its login and those permissions.")
+            discussion: """
+                The policy caramelo-outcomes-NAME stays, so that `bookings publisher add` refuses the name. A user with \
+                permissions in other virtual hosts keeps its login and those permissions.
+                """)
 
         @Argument(help: "The publisher's name.")
         var name: String

@@ -22,8 +22,11 @@ struct PublisherRegistry {
         account.definitions.first { $0.kind == .queue }.flatMap { inventory[$0] }
     }
 
+    /// - Parameters:
+    ///   - hasBookings: whether bookings are known to belong to the name.
+    ///   - handsOver: whether the new user may own the bookings of a name that has been used.
     /// - Returns: the new password.
-    func add(_ account: PublisherAccount) throws -> String {
+    func add(_ account: PublisherAccount, hasBookings: Bool, handsOver: Bool) throws -> String {
         guard inventory.users[account.name] == nil else {
             throw AdminFailure(message: "the broker already has a user named \(account.name)")
         }
@@ -34,13 +37,23 @@ struct PublisherRegistry {
             throw AdminFailure(
                 message: "the queue \(account.queue) exists, and may contain an earlier publisher's outcomes")
         }
+        let wasRemoved = account.policies.contains { inventory[$0] != nil }
+        guard handsOver || !(wasRemoved || hasBookings) else {
+            throw AdminFailure(
+                message: "the name \(account.name) \(wasRemoved ? "belonged to a removed publisher" : "has bookings"); "
+                    + "choose another name, or add --hand-over to let the new user read, change and cancel its bookings"
+            )
+        }
         let password = try setNewPassword(of: account.name)
         do {
             try host.apply(account.definitions.map { inventory.adapted($0) })
         } catch {
-            // Remove the user and the queue, which would make the next attempt fail.
+            // Remove the user, the queue and a new policy, which would make the next attempt fail.
             _ = try? host.api.send("DELETE", ["users", account.name])
             _ = try? host.api.send("DELETE", ["queues", host.name, account.queue])
+            for policy in account.policies where !wasRemoved {
+                _ = try? host.api.send("DELETE", ["policies", host.name, policy.fields.name])
+            }
             throw error
         }
         return password
@@ -78,9 +91,8 @@ struct PublisherRegistry {
             }
             try host.api.send("DELETE", ["queues", host.name, account.queue])
         }
-        for policy in account.definitions where policy.kind == .policy && inventory[policy] != nil {
-            try host.api.send("DELETE", ["policies", host.name, policy.fields.name])
-        }
+        // A publisher from before 1.0 may lack the policy that records its name.
+        try host.apply(account.policies.filter { inventory[$0] == nil }.map { inventory.adapted($0) })
         if inventory.usersElsewhere.contains(account.name) {
             if account.definitions.contains(where: { $0.kind == .permission && inventory[$0] != nil }) {
                 try host.api.send("DELETE", ["permissions", host.name, account.name])

@@ -6,6 +6,12 @@ struct SetupPlan {
     struct Step: Encodable {
         let action: String
         let object: String
+        /// The routing keys that a publisher loses.
+        var revokes: [String]?
+
+        var text: String {
+            "\(action) \(object)" + (revokes.map { ", which revokes \($0.joined(separator: ", "))" } ?? "")
+        }
     }
 
     private let inventory: Inventory
@@ -18,22 +24,26 @@ struct SetupPlan {
     private(set) var skippedRoles: [String] = []
 
     /// - Parameter priority: the priority of the policies; `nil` keeps the priority of an existing policy.
-    init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?) {
+    init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?, move: BindingMove) {
         self.inventory = inventory
         let publishers = inventory.publishers
-        let objects = (ShippedDefinitions.all + publishers.flatMap(\.definitions)).filter(\.user.isEmpty)
+        let objects = (move.definitions + publishers.flatMap(\.definitions)).filter(\.user.isEmpty)
             .map { inventory.adapted($0, priority: priority) }
         // A publisher's queue keeps its limits, because they can't be changed.
         let outcomeQueues = publishers.map(\.queue)
         for wanted in objects where inventory[wanted] == nil || !outcomeQueues.contains(wanted.fields.name) {
             require(wanted)
         }
-        warnings = inventory.overrideWarnings(of: objects)
+        warnings = inventory.overrideWarnings(of: objects) + [move.warning].compactMap(\.self)
         for role in ShippedDefinitions.users { plan(role, logins: logins) }
         for publisher in publishers {
             update(
                 publisher.definitions.filter { !$0.user.isEmpty }, role: nil,
                 reset: "run `bookings publisher resume \(publisher.name)`")
+            if !publisher.oldKeys.isEmpty, !definitions.contains(where: publisher.isKeyPermission) {
+                warnings.append(
+                    "\(publisher.name) may still send \(publisher.oldKeys.joined(separator: ", ")) without its name")
+            }
         }
     }
 
@@ -43,7 +53,13 @@ struct SetupPlan {
         }
         var steps = inventory.exists ? [] : [step("virtual host \(vhost)", nil)]
         steps += users.map { step("user \($0.login.user)", inventory.users[$0.login.user]) }
-        return steps + definitions.map { step($0.title, inventory[$0]) }
+        let losers = inventory.publishers.filter { !$0.oldKeys.isEmpty }
+        for definition in definitions {
+            var change = step(definition.title, inventory[definition])
+            change.revokes = losers.first { $0.isKeyPermission(definition) }?.oldKeys
+            steps.append(change)
+        }
+        return steps
     }
 
     func apply(to host: VirtualHost) throws {

@@ -14,7 +14,8 @@
 #include <string.h>
 
 // amqp_login is variadic, which Swift cannot call. The client properties tell the broker that we understand
-// connection.blocked: without that capability a memory or disk alarm would be invisible to us.
+// connection.blocked: without that capability a memory or disk alarm would be invisible to us. By the property
+// `caramelo_bindings`, `bookings broker setup` tells this release's connections from those of 1.4.
 static inline amqp_rpc_reply_t caramelo_amqp_login(
     amqp_connection_state_t state, const char *vhost, int frame_max, int heartbeat, const char *product,
     const char *user, const char *password) {
@@ -26,12 +27,13 @@ static inline amqp_rpc_reply_t caramelo_amqp_login(
       .value = {.kind = AMQP_FIELD_KIND_BOOLEAN, .value = {.boolean = 1}}};
   amqp_table_entry_t capabilities[2] = {capability, cancel};
   amqp_table_t capability_table = {.num_entries = 2, .entries = capabilities};
-  amqp_table_entry_t properties[2] = {
+  amqp_table_entry_t properties[3] = {
+      {.key = amqp_cstring_bytes("caramelo_bindings"), .value = {.kind = AMQP_FIELD_KIND_I32, .value = {.i32 = 2}}},
       {.key = amqp_cstring_bytes("capabilities"),
        .value = {.kind = AMQP_FIELD_KIND_TABLE, .value = {.table = capability_table}}},
       {.key = amqp_cstring_bytes("connection_name"),
        .value = {.kind = AMQP_FIELD_KIND_UTF8, .value = {.bytes = amqp_cstring_bytes(product)}}}};
-  amqp_table_t table = {.num_entries = 2, .entries = properties};
+  amqp_table_t table = {.num_entries = 3, .entries = properties};
   return amqp_login_with_properties(
       state, vhost, 0, frame_max, heartbeat, &table, AMQP_SASL_METHOD_PLAIN, user, password);
 }

@@ -41,32 +41,30 @@ struct PublisherLoginTests {
         }
     }
 
-    @Test("the library keeps working while an operator changes the user's permitted routing keys")
-    func keys() async throws {
+    @Test(
+        "the library names the publisher in its routing keys, also without an outcome queue", arguments: [true, false])
+    func keys(hasQueue: Bool) async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")
-            let client = try BookingClient(url: url, name: "web")
-            var outcomes = try await client.outcomes { _ in }.makeAsyncIterator()
-            func allow(_ keys: String) async throws {
-                let rights = #"{"exchange": "bookings", "write": "^(booking.request|\#(keys))$", "read": "^$"}"#
-                try await system.broker("PUT", "topic-permissions/\(system.name)/\(name)", rights)
-            }
-            for suffix in ["", "." + name, ""] {
-                try await allow("(booking.cancel|query.booking)" + suffix)
-                let request = BookingRequest(
-                    requestID: UUID().uuidString, passengerName: "Ana", passengerAge: 30, email: "a@example.com",
-                    destination: "Cali")
-                guard case .answered(let outcome) = try await client.request(request, timeout: .hang),
-                    case .answered(.decided(outcome)) = try await client.ask(
-                        BookingQuery(requestID: request.requestID), timeout: .hang),
-                    case .answered = try await client.ask(BookingCancel(requestID: request.requestID), timeout: .hang)
-                else { throw TestFailure("refused with the keys that end in '\(suffix)'") }
-                #expect(outcome.publisher == name)
-            }
-            #expect(try await outcomes.next()?.outcome().publisher == name)
+            if !hasQueue { try await system.broker("DELETE", "queues/\(system.name)/\(name).outcomes") }
+            let client = try BookingClient(url: url, name: hasQueue ? "web" : name)
+            let request = BookingRequest(
+                requestID: "own", passengerName: "Ana", passengerAge: 30, email: "a@example.com", destination: "Cali")
+            guard case .answered(let outcome) = try await client.request(request, timeout: .hang),
+                case .answered(.decided(outcome)) = try await client.ask(BookingQuery(requestID: "own"), timeout: .hang),
+                case .answered = try await client.ask(BookingCancel(requestID: "own"), timeout: .hang)
+            else { throw TestFailure("a command is refused") }
+            #expect(outcome.publisher == name)
             await client.close()
+        }
+    }
 
-            try await allow("nothing")
+    @Test("the library does not fall back to a routing key without the name")
+    func noPlainKeys() async throws {
+        try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
+            let (name, url) = try await system.addPublisher("shop")
+            let rights = #"{"exchange": "bookings", "write": "^booking.cancel$", "read": "^$"}"#
+            try await system.broker("PUT", "topic-permissions/\(system.name)/\(name)", rights)
             let refused = try BookingClient(url: url, name: "web")
             await #expect { try await refused.ask(BookingCancel(requestID: "r"), timeout: .hang) } throws: {
                 if case .refused = $0 as? ClientError { true } else { false }

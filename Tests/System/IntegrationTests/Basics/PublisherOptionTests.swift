@@ -54,7 +54,7 @@ struct PublisherOptionTests {
         }
     }
 
-    @Test("a publisher's login is limited to its own bookings, even with the routing keys of release 0.2")
+    @Test("a publisher's login is limited to its own bookings")
     func logins() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")
@@ -63,8 +63,6 @@ struct PublisherOptionTests {
             for line in ["cancel own", "request \(Self.passenger)"] {
                 try await system.command("\(line) --publisher shop-8", as: url, status: 64)
             }
-            let rights = #"{"exchange": "bookings", "write": "^(booking.cancel|query.booking)$", "read": "^$"}"#
-            try await system.broker("PUT", "topic-permissions/\(system.name)/\(name)", rights)
             try await system.command("status other --publisher \(name)", as: url, status: 2)
             try await system.command("cancel other --publisher \(name)", as: url, status: 1)
             try await system.command("status own --publisher \(name)", as: url)
