@@ -29,6 +29,9 @@ struct Bookings: AsyncParsableCommand {
             Other times, and places without a time zone, use the installation's zone, or REPORT_TIME_ZONE if it is \
             set. With --json, times are in UTC.
 
+            A command warns about a probable mistake. A terminal then asks for confirmation, and a script stops with \
+            status 1 until --yes, or --force for a timetable, accepts the warning.
+
             Exit status: 0 done (request and status: confirmed), 1 refused (rejected, cancelled), 2 timeout or \
             unknown, 64 usage error, 69 the broker or the services can't be reached, 78 invalid environment variable.
             """,

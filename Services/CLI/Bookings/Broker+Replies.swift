@@ -100,12 +100,17 @@ extension Broker {
 
     /// Sends a command. If it takes effect, calls `report` to print the result, and lists the trips that the command
     /// has broken.
+    /// - Parameter advice: a line to print after a refusal, by the refusal's code.
     func execute<Command: Answerable<CommandReply>>(
-        _ command: Command, to destination: String? = nil, report: (QueryClient) async -> Void
+        _ command: Command, to destination: String? = nil, advice: [CommandReply.Code: String] = [:],
+        report: (QueryClient) async -> Void
     ) async throws {
         try checkScope(of: Command.routingKey)
         try await connected { client throws(ClientError) in
             let answer = try await sendAndPrint(command, to: destination, by: client)
+            if case .failed(let refusal) = answer, let line = refusal.code.flatMap({ advice[$0] }) {
+                Output.error.line(line)
+            }
             guard case .answered(let reply) = answer else { return ExitCode(1) }
             if json { return .success }
             if reply.superseded == true {
@@ -116,6 +121,13 @@ extension Broker {
             }
             return .success
         }
+    }
+
+    /// Prints a refusal that the command has found itself, as it would print that of a service.
+    /// - Returns: status 1.
+    func refuse(_ reply: CommandReply) -> ExitCode {
+        if json { Output.standard.line(JSON.encode(reply)) } else { explain(reply) }
+        return ExitCode(1)
     }
 
     /// Prints the reason for a refusal, and each invalid field.

@@ -30,6 +30,13 @@ struct RemoteLetterAPI: BulkLetterAPI {
         try await call(.edit, request, id)
     }
 
+    /// The current state of a replay; nil if it is unknown.
+    func report(ofReplay id: String) async throws -> ReplayReport? {
+        var request = LetterQuestion()
+        request.replay = id
+        return try await call(.replays, request, as: ReplayList.self).replays.first
+    }
+
     func wholeLetter(_ id: String) async throws -> LetterDetail {
         var detail = try await call(.show, LetterQuestion(id: id), as: LetterDetail.self)
         if detail.letter.bytes == nil {

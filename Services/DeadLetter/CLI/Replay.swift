@@ -47,6 +47,11 @@ struct Replay: AsyncParsableCommand {
     func validate() throws {
         if resume == nil, !isListing { try letters.requireSome() }
         if resume != nil, dryRun { throw ValidationError("--resume can't be combined with --dry-run.") }
+        if resume != nil, isListing { throw ValidationError("Give either --resume or --list.") }
+        let describesReplay = letters.selection.isNarrow || pace != .canary || rate != nil || mostFailures != 0
+        if resume != nil || isListing, describesReplay {
+            throw ValidationError("Letters, --pace, --rate and --most-failures apply only to a new replay.")
+        }
         if let rate, !(1...100_000).contains(rate) { throw ValidationError("--rate must be from 1 to 100000.") }
         if mostFailures < 0 { throw ValidationError("--most-failures must not be negative.") }
     }
@@ -54,24 +59,8 @@ struct Replay: AsyncParsableCommand {
     func run() async throws {
         try await service.connected { api in
             if isListing { return try await list(api) }
-            var request = author.request(letters.selection.untilNow)
-            request.replay = resume
-            if resume == nil {
-                request.dryRun = true
-                let plan = try await api.call(.replay, request, as: ReplayPlan.self)
-                show(plan)
-                if dryRun { return .success }
-                if plan.letters > 1, !isConfirmed("Send them?", unless: yes) { return ExitCode(1) }
-                request.dryRun = nil
-                request.pace = pace
-                request.rate = rate
-                request.mostFailures = mostFailures
-            }
-            let known = resume == nil ? nil : try await api.call(.replays, request, as: ReplayList.self).replays.first
-            let replay =
-                known?.state == .finished
-                ? known : try await api.call(resume == nil ? .replay : .resume, request, as: ReplayReport.self)
-            guard let replay else { return ExitCode(1) }
+            let replay = if let resume { try await continued(resume, api) } else { try await start(api) }
+            guard let replay else { return dryRun ? .success : ExitCode(1) }
             if noWait {
                 Output.standard.line("replay \(replay.replay): \(count(replay.letters))")
                 return .success
@@ -84,6 +73,33 @@ struct Replay: AsyncParsableCommand {
                 throw error
             }
         }
+    }
+
+    /// - Returns: nil for a dry run, or if the user declines.
+    private func start(_ api: RemoteLetterAPI) async throws -> ReplayReport? {
+        var request = author.request(letters.selection.untilNow)
+        request.dryRun = true
+        let plan = try await api.call(.replay, request, as: ReplayPlan.self)
+        show(plan)
+        guard !dryRun, plan.letters <= 1 || isConfirmed("Send them?", unless: yes) else { return nil }
+        request.dryRun = nil
+        request.pace = pace
+        request.rate = rate
+        request.mostFailures = mostFailures
+        return try await api.call(.replay, request, as: ReplayReport.self)
+    }
+
+    private func continued(_ id: String, _ api: RemoteLetterAPI) async throws -> ReplayReport? {
+        if let known = try await api.report(ofReplay: id), known.state == .finished { return known }
+        return try await control(.resume, id, api)
+    }
+
+    private func control(_ operation: LetterOperation, _ id: String, _ api: RemoteLetterAPI) async throws
+        -> ReplayReport
+    {
+        var request = author.request()
+        request.replay = id
+        return try await api.call(operation, request)
     }
 
     private func show(_ plan: ReplayPlan) {
@@ -99,8 +115,6 @@ struct Replay: AsyncParsableCommand {
 
     /// Shows the replay's progress until it finishes, stops, or the user presses Ctrl-C.
     private func watch(_ first: ReplayReport, _ api: RemoteLetterAPI) async throws -> ExitCode {
-        var request = author.request()
-        request.replay = first.replay
         var report = first
         var bar = ProgressBar("replay", total: first.letters, output: .error)
         Interruption.watch()
@@ -108,14 +122,12 @@ struct Replay: AsyncParsableCommand {
             bar.show(report.position, note: results(report))
             if Interruption.wasRequested {
                 bar.finish()
-                _ = try await api.call(.pause, request, as: ReplayReport.self)
+                _ = try await control(.pause, first.replay, api)
                 Output.error.line("Stopped. To resume: dead-letter replay --resume \(report.replay)")
                 return ExitCode(130)
             }
             try? await Task.sleep(for: .milliseconds(250))
-            guard let now = try await api.call(.replays, request, as: ReplayList.self).replays.first else {
-                return ExitCode(1)
-            }
+            guard let now = try await api.report(ofReplay: first.replay) else { return ExitCode(1) }
             report = now
         }
         bar.show(report.position, note: results(report))

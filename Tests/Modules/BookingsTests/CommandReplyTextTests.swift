@@ -9,8 +9,9 @@ struct CommandReplyTextTests {
     func remarks() {
         #expect(CommandReply.done.remarks.isEmpty)
         #expect(CommandReply.repeated.remarks.first?.contains("had already taken effect") == true)
-        let ignoring = CommandReply.done.ignoring(["has_pet", "destination"])
-        #expect(ignoring.remarks == ["These fields had no effect: destination, has_pet."])
+        var ignoring = CommandReply.done
+        ignoring.ignored = ["email", "phone"]
+        #expect(ignoring.remarks == ["These fields had no effect: email, phone."])
         #expect(CommandReply.erased.reason.hasPrefix("The passenger's data was erased"))
         #expect(CommandReply.failed(.seatsBelowTaken, "5 seats are taken").reason.hasSuffix(": 5 seats are taken"))
     }

@@ -20,7 +20,8 @@ struct RepeatedOptionTests {
             "flight list --from", "flight list --to", "sales --destination", "report --destination",
             "forecast --destination", "comments --destination", "comments --sentiment", "comment --file",
             "list --status", "\(request) --flight A --name", "\(request) --name Ana --destination",
-            "\(request) --name Ana --flight A --hold",
+            "\(request) --name Ana --flight A --hold", "\(request) --json --flight A --name",
+            "\(request) --json --name Ana --destination",
         ])
     func selection(line: String) throws {
         let option = try #require(line.split(separator: " ").last)
@@ -31,12 +32,9 @@ struct RepeatedOptionTests {
         #expect(Bookings.exitCode(for: error) == .validationFailure)
     }
 
-    @Test("the last value of a setting wins, and a script can override its request's defaults")
+    @Test("the last value of a setting wins")
     func settings() throws {
         let status = try #require(try parse("status 1 --timeout 5 --url a --timeout 9 --url b") as? Status)
         #expect(status.broker.options.timeout == 9 && status.broker.options.url == "b")
-        let line = "\(Self.request) --json --name Ana --destination Cali --name Eva --age 9 --destination Pasto"
-        let request = try #require(try parse(line) as? Request)
-        #expect(request.names.last == "Eva" && request.age == "9" && request.isSentAsTyped)
     }
 }

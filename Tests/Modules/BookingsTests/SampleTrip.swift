@@ -45,10 +45,10 @@ struct SampleTrip {
         }
     }
 
-    mutating func cancel(_ numbers: [Int], reason: String? = nil) {
+    mutating func cancel(_ numbers: [Int], reason: BookingOutcome.Reason? = nil) {
         for number in numbers {
             outcomes[number - 1] = outcomes[number - 1].cancelled(at: Self.time(day: 0))
-            outcomes[number - 1].rawReason = reason
+            outcomes[number - 1].reason = reason
         }
     }
 

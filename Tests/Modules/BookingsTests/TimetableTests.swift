@@ -40,6 +40,24 @@ import Testing
     }
 
     @Test(arguments: [
+        ("sold,Bogotá,Cali,2099-12-01 14:30,2099-12-01 15:30,12,250000.50", ["seats"]),
+        ("sold,Bogotá,Cali,2099-12-01 14:30,2099-12-01 15:30,9,", ["remove"]),
+        ("sold,Bogotá,Cali,2099-12-01 15:00,2099-12-01 15:30,9,250000.50", ["departs_at", "arrives_at"]),
+        ("A,,Cali,2099-12-02 14:30,,9,", ["destination", "departs_at", "seats"]),
+    ])
+    func onlyChangesAreSent(row: String, fields: [String]) async throws {
+        let entry = try await plan(Self.header + row).entries[0]
+        let changes = try #require(entry.changes)
+        #expect(Set(changes.givenFields) == Set(["flight_id"] + fields))
+        #expect(changes.terms(after: entry.stored) == entry.terms)
+    }
+
+    @Test func arrivalIsComparedWithTheStoredDeparture() async throws {
+        let entry = try await plan("flight_id,arrives_at\nsold,2099-12-01 14:00\n").entries[0]
+        #expect(entry.remarks.map(\.text) == ["arrives_at must be after departs_at"] && entry.action == .problem)
+    }
+
+    @Test(arguments: [
         ("A,,cali,2099-12-01 14:30,,9,", "did you mean 'Cali'"),
         ("A,,Cali,03/04/2099 14:30,,9,", "--dates dmy"),
         ("A,,Cali,2099-12-01,,9,", "needs a time of day"),

@@ -17,7 +17,7 @@ struct TripSelectionTests {
         do {
             return try bookings().map { "\($0.number)" }.joined(separator: " ")
         } catch {
-            return (error as? TripProblem)?.reply.rawCode ?? "\(error)"
+            return (error as? TripProblem)?.reply.code?.rawValue ?? "\(error)"
         }
     }
 

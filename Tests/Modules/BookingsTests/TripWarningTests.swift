@@ -23,14 +23,22 @@ struct TripWarningTests {
         #expect(trip.warnings(about: BookingChange(requestID: "r1", email: "MARTA@example.com", flightID: "OUT")) == [])
     }
 
-    @Test("a single cancellation warns of a flown leg or of the remaining bookings, but not for the last booking")
+    @Test("a single cancellation warns of the remaining bookings, but not for the last booking")
     func cancel() {
         var family = SampleTrip.family
-        #expect(family.on(day: 2).warnings(aboutCancelling: "r1").first?.contains("has departed (OUT)") == true)
         #expect(
             family.on(day: 2).warnings(aboutCancelling: "r4").first?.contains("Luis Gómez (5), Eva Ruiz (6)") == true)
         family.cancel([5, 6])
         #expect(family.on(day: 2).warnings(aboutCancelling: "r4") == [])
+    }
+
+    @Test("only a cancellation that includes a flown booking meets an objection")
+    func flown() {
+        let trip = SampleTrip.family.on(day: 2)
+        #expect(trip.objection(toRefunding: "r1")?.contains("has departed (OUT)") == true)
+        #expect(trip.objection(toRefunding: nil)?.hasSuffix("bookings trip cancel 1") == true)
+        #expect(trip.objection(toRefunding: "r4") == nil && self.trip.objection(toRefunding: nil) == nil)
+        #expect(trip.warnings(aboutCancelling: "r1") == [])
     }
 
     @Test("a child is not separated from the adults without a warning")

@@ -1,80 +1,70 @@
 import ArgumentParser
 import CarameloClient
-import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
 import CarameloLanguages
 
 /// Decides whether a command's argument is a booking's number or its request id.
-///
-/// A request id always takes precedence, and is the only meaning with `--json`. Otherwise ``BookingNumber`` decides.
 struct BookingName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request }
-
-    /// The booking that an argument names.
-    struct Target {
-        let id: String
-        /// The booking, if it was found by its number.
-        var byNumber: BookingSummary?
-    }
 
     static let help = ArgumentHelp("The booking's number or request id.", valueName: "booking")
 
     @Option(
         help: ArgumentHelp(
-            "What <booking> is. By default, digits are a number on a terminal if no booking has that id, "
-                + "but in a script or without a question only if no request or group id consists of digits, "
-                + "and never with --json.",
+            "What <booking> is. To act on a booking that is named by digits, a script needs this option, and so do "
+                + "--yes and --json.",
             valueName: "kind"))
     var by: Kind?
 
-    func resolve(_ text: String, actsUnasked: Bool, _ broker: Broker) async throws -> Target {
+    /// Resolves the argument of a command that shows the booking. Without `--by`, an existing id takes precedence over
+    /// a number, and is the only meaning with `--json`.
+    func resolve(_ text: String, _ broker: Broker) async throws -> BookingTarget {
         if by == .number { return try await require(number: text, broker) }
-        guard by == nil, !broker.json, let number = BookingNumber.read(text) else { return Target(id: text) }
+        guard by == nil, !broker.json, let number = BookingNumber.read(text) else { return BookingTarget(id: text) }
         return try await broker.withClient { client throws(ClientError) in
-            guard let found = try? await Self.find(number: number, client, broker) else { return Target(id: text) }
-            if found.trip.hasNumericIDs == false { return found.target }
-            guard await Self.isUnknown(BookingQuery(requestID: text), client, broker) else { return Target(id: text) }
-            if BookingNumber.isMeant(in: found.trip, actsUnasked: actsUnasked, broker),
+            guard let found = try? await Self.find(number: number, client, broker),
+                await Self.isUnknown(BookingQuery(requestID: text), client, broker),
                 await Self.isUnknown(TripQuery(groupID: text), client, broker)
-            {
-                return found.target
-            }
-            ConfirmationPrompt.warn([BookingNumber.advice(on: text)])
-            return Target(id: text)
+            else { return BookingTarget(id: text) }
+            return found
         }
     }
 
-    /// Resolves the argument of a command that acts on the booking, and warns if it could also mean another booking.
-    /// - Parameter confirmsNumber: whether the command asks before it acts on a booking that was named by its number.
-    func resolve(
-        _ text: String, before action: String, confirmsNumber: Bool = true, _ confirmation: ConfirmationPrompt,
-        _ broker: Broker
-    ) async throws -> Target {
-        let target = try await resolve(text, actsUnasked: confirmation.yes || !confirmsNumber, broker)
-        if by == nil, target.byNumber == nil { try await confirmation.check(id: text, before: action, broker) }
-        return target
+    /// Resolves the argument of a command that acts on the booking. The command must pass the result to `confirmation`.
+    /// - Throws: status 64 for digits without `--by`, unless the user will be asked.
+    func resolve(_ text: String, for confirmation: ConfirmationPrompt, _ broker: Broker) async throws -> BookingTarget {
+        if by != nil { return try await resolve(text, broker) }
+        if !confirmation.asksRoutinely(broker) {
+            try await broker.reportingProblems { try BookingNumber.refuseDigits(text, kinds: Kind.allValueStrings) }
+        }
+        var target = try await resolve(text, broker)
+        target.needsQuestion = BookingNumber.isDigits(text)
+        // With `--json`, the lookup serves only to find a warning, which a plain id never has.
+        if target.booking != nil || broker.json && PastedText.searchTerm(of: text) == text { return target }
+        return try await broker.lookUp(target.lookedUp)
     }
 
-    private func require(number text: String, _ broker: Broker) async throws -> Target {
+    private func require(number text: String, _ broker: Broker) async throws -> BookingTarget {
         guard let number = BookingNumber.read(text) else {
             throw ValidationError("\(text.shown) is not a booking number.")
         }
         let found = try await broker.withClient { client throws(ClientError) in
-            try await Self.find(number: number, client, broker)?.target
+            try await Self.find(number: number, client, broker)
         }
         guard let found else { throw broker.report(.notFound("No booking has the number \(number).")) }
         return found
     }
 
+    /// Uses `query.trip`, because publishers may not send `query.find`.
     private static func find(
         number: Int, _ client: BookingClient, _ broker: Broker
-    ) async throws(ClientError) -> (target: Target, trip: TripBookings)? {
-        let query = BookingNumber.query(number)
+    ) async throws(ClientError) -> BookingTarget? {
+        let query = TripQuery(bookingNumber: number)
         guard case .answered(let trip) = try await client.trip(query, of: broker.publisher, timeout: broker.timeout),
             let booking = trip.bookings.first(where: { $0.number == number })
         else { return nil }
-        return (Target(id: booking.id, byNumber: BookingSummary(booking)), trip)
+        return BookingTarget(id: booking.id, booking: BookingSummary(booking), needsQuestion: true)
     }
 
     private static func isUnknown(_ query: some Answerable, _ client: BookingClient, _ broker: Broker) async -> Bool {
@@ -82,16 +72,5 @@ struct BookingName: ParsableArguments {
             return false
         }
         return problem.code == .notFound || problem.code == .invalidRequest
-    }
-}
-
-extension ConfirmationPrompt {
-    /// Asks for confirmation if there are warnings, or if the booking was specified by its number, because a mistyped
-    /// number selects a different booking.
-    func confirm(_ action: String, _ target: BookingName.Target, despite warnings: [String], _ broker: Broker)
-        throws(ExitCode)
-    {
-        let booking = target.byNumber.map { "booking \($0.numberAndName)" } ?? "this booking"
-        try confirm("\(action) \(booking)?", despite: warnings, always: target.byNumber != nil, broker)
     }
 }

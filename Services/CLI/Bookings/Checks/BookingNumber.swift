@@ -1,5 +1,3 @@
-import CarameloContract
-import CarameloCommandLine
 import CarameloLanguages
 
 /// The rule by which the commands for bookings and for trips read digits as a booking number.
@@ -14,24 +12,18 @@ enum BookingNumber {
         return Int(digits).flatMap { $0 > 0 && "\($0)" == digits ? $0 : nil }
     }
 
-    /// The lookup of a number. It is a `query.trip`, because publishers may not send `query.find`.
-    static func query(_ number: Int) -> TripQuery {
-        var query = TripQuery(bookingNumber: number)
-        query.withNumericIDs = true
-        return query
+    /// Whether an argument consists of digits, apart from any text that was pasted with it.
+    static func isDigits(_ text: String) -> Bool {
+        let name = PastedText.name(in: text)
+        return !name.isEmpty && name.allSatisfy { $0.isASCII && $0.isNumber }
     }
 
-    /// Whether digits that match no id mean the booking with that number. They do if a user sees the booking on a
-    /// terminal before anything is sent, or if no id in the installation consists of digits.
-    /// - Parameters:
-    ///   - trip: the reply to ``query(_:)``.
-    ///   - actsUnasked: whether the command takes effect without a question.
-    static func isMeant(in trip: TripBookings, actsUnasked: Bool, _ broker: Broker) -> Bool {
-        broker.isInteractive && !actsUnasked || trip.hasNumericIDs == false
-    }
-
-    static func advice(on text: String) -> String {
-        "\(text.printable) is read as an id, because ids may consist of digits here. "
-            + "For the booking with that number, add --by number."
+    /// Refuses digits as the argument of a command that acts without showing the booking and asking first. The stored
+    /// ids are not consulted, so that a script means the same whatever other publishers have booked.
+    /// - Parameter kinds: the values of `--by`.
+    static func refuseDigits(_ text: String, kinds: [String]) throws(TripProblem) {
+        guard isDigits(text) else { return }
+        let options = kinds.map { "--by \($0)" }.joined(separator: " or ")
+        throw .ambiguous("\(text.shown) may be a booking's number or an id: add \(options). Nothing was sent.")
     }
 }

@@ -5,7 +5,7 @@ extension ConfirmationPrompt {
     /// Warns and asks for confirmation if a new address is probably undeliverable.
     func check(address: String, _ broker: Broker) throws(ExitCode) {
         guard let warning = Self.warning(aboutAddress: address) else { return }
-        try require("Continue with this address?", despite: [warning], broker)
+        try confirm("Continue with this address?", despite: [warning], broker)
     }
 
     /// Returns a warning if the address is probably undeliverable; otherwise nil.

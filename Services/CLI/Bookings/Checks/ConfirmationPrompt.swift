@@ -1,38 +1,53 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloContract
 import CarameloLanguages
 import Glibc
 
-/// The `--yes` option, and the prompts of commands that warn about a probable mistake. A user at a terminal must
-/// confirm; a script gets the warning and continues.
+/// The `--yes` option, and the rule for warnings about a probable mistake: a user at a terminal must confirm, and a
+/// script stops.
 struct ConfirmationPrompt: ParsableArguments {
-    @Flag(help: "Don't ask for confirmation on a terminal.")
+    @Flag(help: "Accept warnings, and don't ask for confirmation.")
     var yes = false
 
-    /// Prints the warnings and, if there are any, asks for confirmation.
-    /// - Throws: status 1 if the user declines.
-    func require(_ question: String, despite warnings: [String], _ broker: Broker) throws(ExitCode) {
-        Self.warn(warnings)
-        if !warnings.isEmpty, !yes { try Self.ask(question, if: broker.canAsk) }
-    }
-
-    /// Like ``require(_:despite:_:)``, but does not ask if standard output is redirected.
-    /// - Parameter always: whether to ask even without a warning.
+    /// Prints the warnings, and returns only if there are none, or if they are accepted.
+    /// - Parameter always: whether to ask a user at a terminal even without a warning.
+    /// - Throws: status 1 if the user declines, or if a script has a warning.
     func confirm(_ question: String, despite warnings: [String], always: Bool = false, _ broker: Broker)
         throws(ExitCode)
     {
         Self.warn(warnings)
-        if always || !warnings.isEmpty, !yes { try Self.ask(question, if: broker.isInteractive) }
+        if yes || warnings.isEmpty {
+            if always, asksRoutinely(broker) { try Self.ask(question) }
+            return
+        }
+        if broker.json {
+            let detail = (warnings + [Self.advice("--yes")]).joined(separator: " ")
+            Output.standard.line(JSON.encode(CommandReply.failed("unaccepted_warning", detail)))
+        }
+        try Self.requireConsent(question, option: "--yes", broker)
     }
+
+    /// Whether a question is asked even without a warning. Such a question refers to what standard output has shown.
+    func asksRoutinely(_ broker: Broker) -> Bool { !yes && broker.canAsk && Output.standard.isTerminal }
+
+    /// Asks the user to accept the warnings that were printed. Where nobody can be asked, the command stops.
+    /// - Parameter option: the option with which a script accepts the warnings.
+    /// - Throws: status 1 unless the user agrees.
+    static func requireConsent(_ question: String, option: String, _ broker: Broker) throws(ExitCode) {
+        if broker.canAsk { return try ask(question) }
+        Output.error.line(Output.error.styled("✘ ", .red) + advice(option))
+        throw ExitCode(1)
+    }
+
+    private static func advice(_ option: String) -> String { "Nothing was sent. To continue anyway, add \(option)." }
 
     static func warn(_ warnings: [String]) {
         for warning in warnings { Output.error.line(Output.error.styled("Warning: ", .yellow) + warning.printable) }
     }
 
-    /// Asks for confirmation if `canAsk` is true.
-    /// - Throws: status 1 if the user declines.
-    static func ask(_ question: String, if canAsk: Bool) throws(ExitCode) {
-        guard canAsk, !askYesOrNo(question) else { return }
+    private static func ask(_ question: String) throws(ExitCode) {
+        if askYesOrNo(question) { return }
         Output.error.line("Nothing was sent.")
         throw ExitCode(1)
     }
@@ -48,12 +63,15 @@ struct ConfirmationPrompt: ParsableArguments {
     }
 }
 
-extension Broker {
-    /// Whether ``canAsk`` is true and standard output is also a terminal. New prompts must use this test, so that they
-    /// don't block existing scripts. The prompts of release 0.5 and earlier use ``canAsk``, so that they still appear
-    /// for `bookings import > log`.
-    var isInteractive: Bool { canAsk && Output.standard.isTerminal }
+extension ConfirmationPrompt {
+    /// Creates the prompt without parsing. The memberwise initializer would only define the option's default.
+    init(isAccepted: Bool) {
+        self.init()
+        yes = isAccepted
+    }
+}
 
+extension Broker {
     /// Whether a user can see a question and answer it. `--json` implies a script, even on a terminal.
     var canAsk: Bool {
         guard !json, Output.error.isTerminal, isatty(STDIN_FILENO) == 1 else { return false }

@@ -33,8 +33,8 @@ struct Change: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
+        let target = try await naming.resolve(booking, for: confirmation, broker)
         if let email { try confirmation.check(address: email, broker) }
-        let target = try await naming.resolve(booking, before: "Change", confirmation, broker)
         let id = target.id
         try await checkTrip(of: target)
         let before = broker.json ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
@@ -53,11 +53,11 @@ struct Change: AsyncParsableCommand {
         }
     }
 
-    private func checkTrip(of target: BookingName.Target) async throws {
+    private func checkTrip(of target: BookingTarget) async throws {
         let id = target.id
         var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
         change.phone = contact.phone
-        let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(about: change) }
-        try confirmation.confirm("Change only", target, despite: warnings, broker)
+        let warnings = try await broker.trip(TripQuery(requestID: id), for: confirmation)?.warnings(about: change) ?? []
+        try confirmation.confirm(warnings.isEmpty ? "Change" : "Change only", target, despite: warnings, broker)
     }
 }

@@ -50,11 +50,13 @@ struct Comment: AsyncParsableCommand {
     func run() async throws {
         if let file { return try await CommentFile(path: file, rules: rules(), broker: broker).run() }
         guard let booking, let text else { return }
-        let target = try await naming.resolve(booking, actsUnasked: true, broker)
+        let confirmation = ConfirmationPrompt(isAccepted: list.yes)
+        let target = try await naming.resolve(booking, for: confirmation, broker)
+        try confirmation.confirm("Comment on", target, broker)
         let comment = Unvalidated<BookingComment>([
             "request_id": .text(target.id), "text": .text(text), "rating": rating.map(FieldValue.number),
         ])
-        let subject = target.byNumber.map { " on booking \($0.numberAndName)" } ?? ""
+        let subject = target.booking.map { " on booking \($0.numberAndName)" } ?? ""
         try await broker.command(comment) { Output.standard.line("The comment\(subject) is stored.") }
     }
 }

@@ -13,8 +13,7 @@ struct Contact: ParsableArguments {
         (try? BookingChange.read(JSON.encode(["request_id": "-", "phone": phone]))) != nil
     }
 
-    /// Validates the options locally, because the services ignore invalid contact values and a mistake would go
-    /// unnoticed.
+    /// Is stricter than the services, which read an empty value as absent, and another language as the installation's.
     func validate() throws {
         if let phone, !Self.isValid(phone: phone) { throw ValidationError("--phone must have 1 to 32 characters.") }
         if let language, PassengerLanguage.code(of: language) == nil {

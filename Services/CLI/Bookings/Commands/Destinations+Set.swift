@@ -40,6 +40,8 @@ extension Destinations {
         @OptionGroup var confirmation: ConfirmationPrompt
         @OptionGroup var broker: Broker
 
+        private var isPartial: Bool { baseFare == nil || tax == nil || petTax == nil }
+
         func validate() throws {
             if let timeZone, LocalClock.named(timeZone) == nil {
                 throw ValidationError(
@@ -51,13 +53,13 @@ extension Destinations {
         }
 
         func run() async throws {
-            let typedFare = try await baseFare?.hundredths(of: "--base-fare", broker)
-            let typedTax = try await tax?.hundredths(of: "--tax", broker)
-            let typedPetTax = try await petTax?.hundredths(of: "--pet-tax", broker)
+            var command = DestinationSet(destination: name, revision: revision)
+            command.baseFare = try await baseFare?.hundredths(of: "--base-fare", broker)
+            command.tax = try await tax?.hundredths(of: "--tax", broker)
+            command.petTax = try await petTax?.hundredths(of: "--pet-tax", broker)
+            command.timeZone = timeZone
             let (before, near) = try await stored()
-            guard let baseFare = typedFare ?? before?.baseFare, let tax = typedTax ?? before?.tax,
-                let petTax = typedPetTax ?? before?.petTax
-            else {
+            if before == nil, isPartial {
                 let hint = near.map { "Did you mean \"\($0.printable)\"? " } ?? ""
                 throw ValidationError(
                     "There is no destination \"\(name.printable)\". \(hint)"
@@ -65,18 +67,15 @@ extension Destinations {
             }
             if let near {
                 let warning = "\"\(name)\" is a new destination and looks like \"\(near)\", which keeps its fare."
-                try confirmation.require("Register it? It can't be removed.", despite: [warning], broker)
+                try confirmation.confirm("Register it? It can't be removed.", despite: [warning], broker)
             }
             if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
                 let change = ZoneChange(airport: name, clock: clock)
                 let warnings = try await broker.lookUp { await change.warnings($0) }
                 try confirmation.confirm("Set the time zone?", despite: warnings, broker)
             }
-            var command = DestinationSet(
-                destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)
-            command.timeZone = timeZone
             try await broker.execute(command) { queries in
-                // The services may have ignored the zone, so the result is read again.
+                // Another command may have changed the values that this command omits.
                 report(await queries.read(DestinationQuery(destination: name)), before: before)
             }
         }
@@ -98,7 +97,6 @@ extension Destinations {
         /// given, the command continues without a reply.
         private func stored() async throws -> (Destination?, near: String?) {
             let query = DestinationQuery(destination: name)
-            let isPartial = baseFare == nil || tax == nil || petTax == nil
             if isPartial, let stored = try await broker.fetch(query) { return (stored, nil) }
             return try await broker.lookUp { queries -> (Destination?, near: String?) in
                 if let stored = await queries.read(query) { return (stored, nil) }

@@ -16,6 +16,8 @@ struct ErasureReport: Decodable, Sendable {
         cut = try decoder.container(keyedBy: CodingKeys.self).decodeIfPresent([String].self, forKey: .cut) ?? []
     }
 
+    var hasUpcomingFlight: Bool { reply.upcoming?.isEmpty == false || cut.contains("upcoming") }
+
     /// - Parameter client: used in a preview to look up the bookings with upcoming flights.
     func write(isPreview: Bool, asking client: BookingClient) async {
         let output = Output.standard

@@ -45,9 +45,12 @@ struct FlightDetails: ParsableArguments {
 
     var originUpdate: FieldUpdate<String> { update(.origin, origin) }
 
-    func apply(to command: inout FlightSchedule, at airports: FlightAirports, _ broker: Broker) async throws {
+    /// - Parameter departure: the departure after the command, to which an arrival such as `06:35 +1` is relative.
+    func apply(to command: inout FlightSchedule, departure: Timestamp, at airports: FlightAirports, _ broker: Broker)
+        async throws
+    {
         command.origin = originUpdate
-        let day = (airports.origin.clock ?? .shown).day(of: command.departsAt ?? .now)
+        let day = (airports.origin.clock ?? .shown).day(of: departure)
         let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
         command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
         command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))

@@ -17,8 +17,8 @@ extension Flights {
                 in the past.
 
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
-                a row has a problem. An implausible row causes a warning, and on a terminal a question even with \
-                --yes, unless --force is given. Headings can be in English or Spanish. The columns are \
+                a row has a problem. An implausible row causes a warning, which only --force accepts: otherwise a \
+                terminal asks, and a script stops. Headings can be in English or Spanish. The columns are \
                 \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). A missing \
                 column keeps the stored value, and an empty cell removes it.
 
@@ -41,7 +41,11 @@ extension Flights {
         @OptionGroup var details: FlightDetails
         @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
-        @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
+        @Flag(
+            help: """
+                Move a flight with passengers by more than a day from the past to the future, or back. With --file, \
+                also accept the warnings.
+                """)
         var force = false
         @OptionGroup var timetable: TimetableOptions
         @OptionGroup var confirmation: ConfirmationPrompt
@@ -78,31 +82,37 @@ extension Flights {
             let airports = AirportZones(registered).airports(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
             let typedDeparture = try broker.validTime(departs, at: airports.origin, for: "departs_at")
-            guard let destination = destination ?? before?.destination,
-                let departure = typedDeparture ?? before?.departsAt, let seats = seats ?? before?.seats
-            else {
+            var command = FlightSchedule(
+                flightID: id, destination: destination, departsAt: typedDeparture, seats: seats, revision: revision)
+            guard let departure = typedDeparture ?? before?.departsAt, before != nil || !isPartial else {
                 throw ValidationError(
                     "There is no flight \(id.printable). A new one needs --destination, --departs and --seats.")
             }
-            var command = FlightSchedule(
-                flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
             if force { command.force = true }
-            try await details.apply(to: &command, at: airports, broker)
+            try await details.apply(to: &command, departure: departure, at: airports, broker)
             var warnings = originWarning + details.zoneWarnings(departs: departs, at: airports, among: registered)
-            if departure < .now, departure != before?.departsAt {
+            let needsForce =
+                before.map { $0.seatsTaken > 0 && command.needsForce(from: $0.departsAt, now: .now) } == true
+            if departure < .now, departure != before?.departsAt, !(needsForce && force) {
                 warnings.append("The departure is in the past: \(airports.origin.inWords(departure)).")
             }
-            if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
+            if needsForce, !force, let before {
                 // Confirming the prompt is equivalent to --force. --yes is not, because scripts pass it routinely.
-                let asksUser = broker.canAsk && !confirmation.yes
-                if asksUser { command.force = true }
-                warnings.append(Self.warning(ofMoving: before) + (asksUser ? "" : " That needs --force."))
+                guard broker.canAsk, !confirmation.yes else {
+                    let message = Self.warning(ofMoving: before) + " That needs --force. Nothing was sent."
+                    throw broker.report(TripProblem(code: .flightDeparted, message: message))
+                }
+                command.force = true
+                warnings.append(Self.warning(ofMoving: before))
             }
-            try confirmation.require("Save the flight anyway?", despite: warnings, broker)
+            try confirmation.confirm("Save the flight anyway?", despite: warnings, broker)
             try await broker.execute(command, to: destination) { queries in
-                await report(command, before, airports, queries)
+                await FlightChange(command: command, before: before, airports: airports).write(queries)
             }
         }
+
+        /// Whether a value that a new flight needs is omitted.
+        private var isPartial: Bool { destination == nil || departs == nil || seats == nil }
 
         /// Fetches the destinations. They are required if a local time needs their zones; otherwise they only serve to
         /// correct the origin's spelling and to improve the output.
@@ -117,10 +127,8 @@ extension Flights {
         ///   local time.
         private func stored(_ id: String, isRequired: Bool) async throws -> Flight? {
             let query = FlightQuery(flightID: id)
-            if isRequired || destination == nil || departs == nil || seats == nil {
-                return try await broker.fetch(query)
-            }
-            if broker.json || Installation.current.hasQueryFailed { return nil }
+            if isRequired || isPartial { return try await broker.fetch(query) }
+            if Installation.current.hasQueryFailed { return nil }
             return try await broker.lookUp { await $0.read(query) }
         }
 
@@ -129,37 +137,6 @@ extension Flights {
             if flight.departsAt > .now { return "\(passengers) would count as flown." }
             let departure = flight.airports.origin.labeled(flight.departsAt)
             return "The flight left at \(departure). Its \(passengers) would be booked on the new date."
-        }
-
-        private func report(
-            _ set: FlightSchedule, _ before: Flight?, _ airports: FlightAirports, _ queries: QueryClient
-        )
-            async
-        {
-            let output = Output.standard
-            let id = set.flightID
-            let terms = set.terms(after: before)
-            guard let departure = terms.departsAt else { return }
-            output.line("Flight \(id.printable) \(terms.route.printable) has \((terms.seats ?? 0).counted("seat")).")
-            var facts = Table([.text(""), .text("")])
-            facts.add(["Departure", .init(airports.origin.inWords(departure), .bold)])
-            var former = before?.terms ?? terms
-            let isMoved = former.departsAt != terms.departsAt
-            if isMoved, let before { facts.add(["Before", .init(before.airports.origin.inWords(before.departsAt))]) }
-            former.departsAt = terms.departsAt
-            terms.addDetails(at: airports, to: &facts)
-            for change in terms.differences(from: former, at: airports) { facts.add(["Changed", .init(change)]) }
-            facts.write(to: output, indent: 4)
-            guard let before else { return }
-            guard isMoved, before.seatsTaken > 0, departure > .now else {
-                return output.line("Nobody gets a mail.")
-            }
-            // Erased bookings have a seat, but no address.
-            let unreachable =
-                await queries.passengers(PassengersQuery(flightID: id))?.count(where: \.email.isEmpty) ?? 0
-            let mailed = max(before.seatsTaken - unreachable, 0)
-            output.line("\(NumberFormat.passengers(mailed)) will get a mail with the new time.")
-            if unreachable > 0 { output.line("\(NumberFormat.passengers(unreachable)) without an address will not.") }
         }
     }
 }

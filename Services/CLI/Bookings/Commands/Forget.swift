@@ -8,8 +8,8 @@ struct Forget: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Erase names, addresses and comments from a person's bookings (GDPR); statistics are kept.",
         discussion: """
-            Erasure can't be undone, and skips pending bookings. On a terminal, the command shows a preview first, and asks for confirmation if \
-            the person has an upcoming flight.
+            Erasure can't be undone, and skips pending bookings. Without --yes, the command first checks whether the \
+            person has an upcoming flight. If so, a terminal asks for confirmation, and a script stops.
 
             The command scans all bookings, which takes minutes for many millions, so --timeout is 900 by default.
             """)
@@ -17,7 +17,7 @@ struct Forget: AsyncParsableCommand {
     var email: String
     @Flag(help: "Only show what would be erased.")
     var preview = false
-    @Flag(help: "Don't show a preview, and don't ask.")
+    @Flag(help: "Erase without a preview, even if the person has an upcoming flight.")
     var yes = false
     @OptionGroup var broker: Broker
 
@@ -25,28 +25,27 @@ struct Forget: AsyncParsableCommand {
         var broker = broker
         broker.options.timeout = broker.options.timeout ?? 900
         try broker.checkScope(of: RoutingKey.customerForget)
-        let asks = !preview && !yes && broker.canAsk
+        if preview {
+            _ = try await send(isPreview: true, by: broker)
+            if !broker.json { Output.standard.line("Nothing was erased. To erase, omit --preview.") }
+            return
+        }
         var isAgreed = yes
-        if preview || asks {
-            let report = try await send(isPreview: true, by: broker)
-            if preview {
-                if !broker.json { Output.standard.line("Nothing was erased. To erase, omit --preview.") }
-                return
-            }
-            if report?.reply.upcoming?.isEmpty != true {
-                try confirm()
-                isAgreed = true
-            }
+        if !yes, try await send(isPreview: true, isShown: broker.canAsk, by: broker).hasUpcomingFlight {
+            let warning =
+                "The person has an upcoming flight. An erased passenger has no name at the gate, and gets no more mails."
+            try ConfirmationPrompt(isAccepted: false).confirm("Erase?", despite: [warning], broker)
+            isAgreed = true
         }
         let report = try await send(isPreview: false, by: broker)
-        if !isAgreed { report?.warnOfFlights() }
+        if !isAgreed { report.warnOfFlights() }
     }
 
-    /// Sends the command and prints its reply.
-    private func send(isPreview: Bool, by broker: Broker) async throws -> ErasureReport? {
+    /// Sends the command.
+    /// - Parameter isShown: whether to print a reply that is no refusal.
+    private func send(isPreview: Bool, isShown: Bool = true, by broker: Broker) async throws -> ErasureReport {
         let body = JSON.encode(CustomerForget(email: email, preview: isPreview ? true : nil))
-        var report: ErasureReport?
-        try await broker.connected { client throws(ClientError) in
+        let answer = try await broker.withClient { client throws(ClientError) -> Answer<ErasureReport> in
             let replyBody: [UInt8]
             do throws(ClientError) {
                 replyBody = try await client.ask(RoutingKey.customerForget, body, timeout: broker.timeout)
@@ -54,26 +53,18 @@ struct Forget: AsyncParsableCommand {
                 if !isPreview, case .noAnswer = error { Output.error.line("The erasure may still take effect.") }
                 throw error
             }
-            if broker.json { Output.standard.line(replyBody) }
-            switch try Answer<ErasureReport>(replyBody) {
-            case .answered(let answered):
-                report = answered
-                if !broker.json { await answered.write(isPreview: isPreview, asking: client) }
-            case .failed(let reply):
-                if !broker.json { broker.explain(reply) }
-                return ExitCode(1)
+            let answer = try Answer<ErasureReport>(replyBody)
+            guard isShown, case .answered(let report) = answer else { return answer }
+            if broker.json {
+                Output.standard.line(replyBody)
+            } else {
+                await report.write(isPreview: isPreview, asking: client)
             }
-            return .success
+            return answer
         }
-        return report
-    }
-
-    private func confirm() throws {
-        guard
-            ConfirmationPrompt.askYesOrNo("An erased passenger has no name at the gate, and gets no more mails. Erase?")
-        else {
-            Output.error.line("Nothing was erased.")
-            throw ExitCode(1)
+        switch answer {
+        case .answered(let report): return report
+        case .failed(let reply): throw broker.refuse(reply)
         }
     }
 }

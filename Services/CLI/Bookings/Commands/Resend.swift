@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloHistory
 
 /// The subcommand `bookings resend`.
 struct Resend: AsyncParsableCommand {
@@ -17,7 +18,13 @@ struct Resend: AsyncParsableCommand {
 
     func run() async throws {
         try broker.checkScope(of: BookingResend.routingKey)
-        let id = try await naming.resolve(booking, before: "Resend", confirmsNumber: false, confirmation, broker).id
+        let target = try await naming.resolve(booking, for: confirmation, broker)
+        let id = target.id
+        if let refusal = try await broker.withClient({ await broker.queries(on: $0).refusal(ofResending: id) }) {
+            ConfirmationPrompt.warn([target.warning].compactMap(\.self))
+            throw broker.refuse(refusal)
+        }
+        try confirmation.confirm("Resend", target, broker)
         try await broker.execute(BookingResend(requestID: id)) { queries in
             let summary = await queries.summary(ofID: id)
             Output.standard.line("\(summary?.title ?? "The booking") will be mailed again.")

@@ -24,7 +24,7 @@ struct Status: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
-        let target = try await naming.resolve(booking, actsUnasked: false, broker)
+        let target = try await naming.resolve(booking, broker)
         let id = target.id
         try await broker.connected { client throws(ClientError) in
             let query = JSON.encode(BookingQuery(requestID: id))
@@ -34,7 +34,7 @@ struct Status: AsyncParsableCommand {
             switch answer {
             case .answered(let booking) where !broker.json:
                 await show(booking, queries)
-                if naming.by == nil, target.byNumber == nil { await warnOfNumber(id, broker.lookups(on: client)) }
+                if naming.by == nil, target.booking == nil { await warnOfNumber(id, broker.lookups(on: client)) }
             case .answered(let booking) where story:
                 Output.standard.line(
                     JSON.encode(HistoryDocument(bookingWithHistory: await fetchHistory(of: booking, queries))))

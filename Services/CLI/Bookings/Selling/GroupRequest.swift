@@ -68,6 +68,7 @@ extension Broker {
             await lookups(on: client).fetchInstallation()
             group.show()
         }
+        adviseFlight(to: destination, after: group.bookings.flatMap { $0.problems ?? [] })
         guard let destination, group.bookings.contains(where: { $0.reason == .unknownDestination }) else { return }
         await suggestDestination(for: destination, by: client)
     }

@@ -41,6 +41,7 @@ struct QuoteCommand: AsyncParsableCommand {
             ).write(to: .standard, indent: 4)
             if let flight { Output.standard.line("Flight \(flight.printable) \(Self.availability(quote)).") }
         }
+        if flight == nil { try await broker.noteFlights(to: destination) }
     }
 
     private static func availability(_ quote: Quote) -> String {

@@ -24,11 +24,10 @@ extension Request {
     func validate() throws {
         if flights.isEmpty, destinations.isEmpty { throw ValidationError("Give --flight or --destination.") }
         if hold != nil, flights.isEmpty { throw ValidationError("--hold requires --flight.") }
-        // Scripts override their own defaults by repeating these two options.
-        if !broker.json, names.distinct.count > 1 {
+        if names.distinct.count > 1 {
             throw ValidationError("--name takes only one passenger. Add each other passenger with --with.")
         }
-        if !broker.json, flightIDs.count < 2, destinations.distinct.count > 1 {
+        if flightIDs.count < 2, destinations.distinct.count > 1 {
             throw ValidationError("--destination takes only one value. For a return trip, repeat --flight.")
         }
         if flightIDs.count > 1, flightIDs.count * (companions.count + 1) > BookingGroup.sizes.upperBound {
@@ -79,9 +78,6 @@ extension Request {
     /// Refuses requests that the services would reject as invalid.
     func check(_ requests: [[String: FieldValue]]) throws(ExitCode) {
         let problems = requests.flatMap { (try? BookingRequest.read(JSON.encode($0)))?.problems ?? [] }
-        if problems.isEmpty { return }
-        let reply = CommandReply.invalid(problems.distinct)
-        if broker.json { Output.standard.line(JSON.encode(reply)) } else { broker.explain(reply) }
-        throw ExitCode(1)
+        if !problems.isEmpty { throw broker.refuse(.invalid(problems.distinct)) }
     }
 }

@@ -8,11 +8,11 @@ extension Request {
 
     /// Checks the expected total, and asks for confirmation on a terminal.
     /// - Returns: the requests to send, with firm prices if they were quoted; nil for a dry run.
-    /// - Throws: status 1 if the user declines.
+    /// - Throws: status 1 if the user declines, or if a script has a warning.
     func approve(_ requests: [Fields], expecting total: Int?, despite warnings: [String]) async throws -> [Fields]? {
         // A sale from a hold is not quoted, because the hold has its own prices.
         let isQuotedTrip = flightIDs.count > 1 && hold == nil
-        let asksUser = isQuotedTrip && broker.isInteractive && !confirmation.yes
+        let asksUser = isQuotedTrip && confirmation.asksRoutinely(broker)
         let checksTripTotal = isQuotedTrip && total != nil
         guard dryRun || asksUser || checksTripTotal else {
             try confirmation.confirm("Book these flights?", despite: warnings, broker)
@@ -24,6 +24,7 @@ extension Request {
         if dryRun || asksUser, !broker.json { plan.write() }
         if dryRun {
             ConfirmationPrompt.warn(warnings)
+            if flights.isEmpty, let destination = destinations.first { try await broker.noteFlights(to: destination) }
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return nil
         }

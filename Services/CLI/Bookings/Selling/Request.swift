@@ -22,11 +22,12 @@ struct Request: AsyncParsableCommand {
         discussion: """
             Every passenger gets a seat on every flight, or nothing is booked. The command checks the flights first, \
             so that the customer gets no mail about a typing mistake. With --json or --no-wait, a request with \
-            --destination and a single flight is sent unchecked.
+            --destination and a single flight is sent unchecked. A destination that has flights needs --flight.
 
             Repeating a request with the same --id creates no duplicate, and shows the current state. An \
-            undeliverable address or flights that don't connect cause a warning, and a question on a terminal. A \
-            sale with several flights shows its total on a terminal, and takes place only at that total.
+            undeliverable address or flights that don't connect cause a warning: a terminal asks, and a script stops \
+            unless it has --yes. A sale with several flights shows its total on a terminal, and takes place only at \
+            that total.
 
             Examples:
               bookings request --name "Ana Gómez" --age 34 --email ana@example.com \\
@@ -48,7 +49,7 @@ struct Request: AsyncParsableCommand {
         name: .customLong("flight"),
         help: ArgumentHelp("The flight. Repeat the option for a return or onward flight.", valueName: "flight-id"))
     var flights: [String] = []
-    @Option(name: .customLong("destination"), help: "The destination; needed only without --flight.")
+    @Option(name: .customLong("destination"), help: "The destination; needed only for a place without flights.")
     var destinations: [String] = []
     @OptionGroup var fare: FareOptions
     @Option(
@@ -93,7 +94,7 @@ struct Request: AsyncParsableCommand {
             "hold_id": hold.map(FieldValue.text),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]
-        try confirmation.check(address: email, broker)
+        try ConfirmationPrompt(isAccepted: confirmation.yes || dryRun).check(address: email, broker)
         let (legs, warnings) = try await legs()
         let typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }
@@ -125,6 +126,7 @@ struct Request: AsyncParsableCommand {
         switch answer {
         case .answered(let booking) where !broker.json:
             await broker.lookups(on: client).summary(of: booking).show()
+            broker.adviseFlight(to: destinations.last, after: booking.outcome?.problems ?? [])
             if booking.outcome?.reason == .unknownDestination {
                 await broker.suggestDestination(for: destinations.last ?? "", by: client)
             }

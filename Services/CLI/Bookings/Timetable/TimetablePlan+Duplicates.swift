@@ -13,7 +13,7 @@ extension TimetablePlan {
     /// The periods to search for stored flights that a row may duplicate. The margin of a day allows for the services'
     /// time zone.
     var periodsOfNewDepartures: [ClosedRange<Day>] {
-        let days = entries.filter(\.isNewDeparture).compactMap { $0.command?.departsAt?.local.day }
+        let days = entries.filter(\.isNewDeparture).compactMap { $0.terms?.departsAt?.local.day }
         var periods: [ClosedRange<Day>] = []
         for day in days.sorted() {
             var start = day.advanced(by: -1)
@@ -53,6 +53,6 @@ extension TimetablePlan {
 
 extension TimetablePlan.Entry {
     fileprivate var isNewDeparture: Bool {
-        isChange && (command?.departsAt != stored?.departsAt || terms?.route != stored?.terms.route)
+        isChange && (terms?.departsAt != stored?.departsAt || terms?.route != stored?.terms.route)
     }
 }

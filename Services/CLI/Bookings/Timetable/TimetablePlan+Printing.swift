@@ -44,16 +44,13 @@ extension TimetablePlan {
         Output.standard.line(JSON.encode(["summary": summary]))
     }
 
-    /// Prints the new flights, the changes and the warnings.
-    func writePreview() {
+    /// Prints the new and the changed flights.
+    func writeChanges() {
         writeNewFlights()
-        writeChanges()
-        writeWarnings()
+        writeChangedFlights()
     }
 
-    func writeWarnings() {
-        for line in warningLines { Output.error.line(Output.error.styled("Warning: ", .yellow) + line.printable) }
-    }
+    func writeWarnings() { ConfirmationPrompt.warn(warningLines) }
 
     /// Prints the broken trips, the problems and the counts.
     func writeResult() {
@@ -85,7 +82,7 @@ extension TimetablePlan {
         }
     }
 
-    private func writeChanges() {
+    private func writeChangedFlights() {
         var table = Table([.text("CHANGED"), .text("")])
         for entry in entries where entry.action == .changed {
             guard let before = entry.stored?.terms,

@@ -11,7 +11,7 @@ extension TimetablePlan {
         var independent: [Int] = []
         var moves: [(index: Int, from: Timestamp, to: Timestamp)] = []
         for (index, entry) in entries.enumerated() where entry.isChange {
-            if let stored = entry.stored, stored.seatsTaken > 0, let departure = entry.command?.departsAt,
+            if let stored = entry.stored, stored.seatsTaken > 0, let departure = entry.terms?.departsAt,
                 departure != stored.departsAt || entry.terms?.arrivesAt != stored.arrivesAt
             {
                 moves.append((index, stored.departsAt, departure))
@@ -27,12 +27,38 @@ extension TimetablePlan {
 }
 
 extension TimetablePlan.Entry {
+    /// The command without the values that the flight already has. Such a value would undo a change that somebody makes
+    /// after the comparison.
+    var changes: FlightSchedule? {
+        guard var changes = command else { return nil }
+        func omit<Value>(_ update: inout FieldUpdate<Value>, ifEqualTo value: Value?) {
+            if update.applied(to: value) == value { update = .keep }
+        }
+        if changes.destination == stored?.destination { changes.destination = nil }
+        if changes.departsAt == stored?.departsAt { changes.departsAt = nil }
+        if changes.seats == stored?.seats { changes.seats = nil }
+        omit(&changes.origin, ifEqualTo: stored?.origin)
+        omit(&changes.baseFare, ifEqualTo: stored?.baseFare)
+        omit(&changes.tax, ifEqualTo: stored?.tax)
+        // If these times were omitted, they would move with a new departure.
+        if changes.departsAt == nil || stored?.arrivesAt == nil {
+            omit(&changes.arrivesAt, ifEqualTo: stored?.arrivesAt)
+        }
+        if changes.departsAt == nil || stored?.saleEndsAt == nil {
+            omit(&changes.saleEndsAt, ifEqualTo: stored?.saleEndsAt)
+        }
+        return changes
+    }
+
     mutating func record(_ answer: Answer<CommandReply>) {
         switch answer {
         case .answered(let reply):
             self.reply = reply
+            // A replica of release 1.4 ignores `remove`.
             if reply.ignored != nil { remarks += reply.remarks.map { TimetableRemark($0) } }
-        case .failed(let reply): reject([TimetableRemark(reply.reason)])
+        case .failed(let reply):
+            reject(
+                reply.problems?.map { TimetableRemark("\($0.field) \($0.problem)") } ?? [TimetableRemark(reply.reason)])
         }
     }
 }

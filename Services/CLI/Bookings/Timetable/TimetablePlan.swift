@@ -23,7 +23,7 @@ struct TimetablePlan {
 
         /// The number of taken and held seats whose departure changes.
         var movedSeats: Int {
-            guard action == .changed, let stored, stored.departsAt != command?.departsAt else { return 0 }
+            guard action == .changed, let stored, stored.departsAt != terms?.departsAt else { return 0 }
             return stored.seatsInUse
         }
 
@@ -67,9 +67,11 @@ struct TimetablePlan {
 
     /// The price of a seat without a pet or promotion.
     func price(_ terms: SaleTerms?) -> Int? {
-        guard let terms, let destination = destinations[terms.destination ?? ""] else { return nil }
+        guard let terms, let destination = destination(of: terms) else { return nil }
         return (terms.baseFare ?? destination.baseFare) + (terms.tax ?? destination.tax)
     }
+
+    private func destination(of terms: SaleTerms) -> Destination? { terms.destination.flatMap { destinations[$0] } }
 
     func count(_ action: Action) -> Int { entries.count { $0.action == action } }
 
@@ -100,10 +102,10 @@ struct TimetablePlan {
         entry.command = command
         let (action, reasons) = decide(command, stored, status: row[.status] ?? "")
         (entry.action, entry.remarks) = (action, reasons.map { TimetableRemark($0, kind: $0.filter { !$0.isNumber }) })
-        guard entry.isChange, let destination = destinations[command.destination ?? ""] else { return entry }
+        let terms = command.terms(after: stored)
+        guard entry.isChange, let destination = destination(of: terms) else { return entry }
 
-        let check = FlightPlausibility(
-            terms: command.terms(after: stored), before: stored?.terms, destination: destination, now: .now)
+        let check = FlightPlausibility(terms: terms, before: stored?.terms, destination: destination, now: .now)
         entry.remarks = warnings + check.warnings
         if check.setsAmount,
             let hint = amountHints[row.units.titles]?.first(where: { $0.isCertain || !check.amountWarnings.isEmpty })
@@ -147,8 +149,7 @@ struct TimetablePlan {
     }
 
     private func refusal(of command: FlightSchedule, _ stored: Flight?) -> String? {
-        let destination = command.destination ?? ""
-        guard destinations[destination] != nil else {
+        if let destination = command.destination, destinations[destination] == nil {
             let hint = NearDestination.of(destination, among: destinations.keys.sorted()).map {
                 ": did you mean \($0.shown)?"
             }
@@ -157,7 +158,9 @@ struct TimetablePlan {
         guard let stored, stored.seatsInUse > 0 else { return nil }
         let inUse = "the flight has \(stored.seatsInUse.counted("taken or held seat"))"
         if let seats = command.seats, seats < stored.seatsInUse { return "seats can't be \(seats): \(inUse)" }
-        if command.destination != stored.destination { return "destination can't change: \(inUse)" }
+        if let destination = command.destination, destination != stored.destination {
+            return "destination can't change: \(inUse)"
+        }
         if command.replacesOrigin(of: stored) { return "origin can't change: \(inUse)" }
         guard stored.seatsTaken > 0, command.force != true, command.needsForce(from: stored.departsAt, now: .now)
         else { return nil }

@@ -24,12 +24,14 @@ struct TimetableRowReader {
         }
         var times = TimetableTimeReader(row, at: airports)
         var command = FlightSchedule()
-        command.flightID = stored?.flightID ?? required(.flightID, nil, Self.name) ?? ""
-        command.destination = required(.destination, stored?.destination, Self.name) ?? ""
-        let departure =
-            required(.departsAt, stored?.departsAt) { column, _ in try times.time(column, departure: nil) } ?? .now
-        command.departsAt = departure
-        command.seats = required(.seats, stored?.seats, Self.count) ?? 0
+        let isNew = stored == nil
+        command.flightID = stored?.flightID ?? unremovable(.flightID, isRequired: true, Self.name) ?? ""
+        command.destination = unremovable(.destination, isRequired: isNew, Self.name)
+        command.departsAt = unremovable(.departsAt, isRequired: isNew) { column, _ in
+            try times.time(column, departure: nil)
+        }
+        command.seats = unremovable(.seats, isRequired: isNew, Self.count)
+        let departure = command.departsAt ?? stored?.departsAt ?? .now
         command.origin = update(.origin, Self.name)
         command.arrivesAt = update(.arrivesAt) { column, _ in try times.time(column, departure: departure) }
         command.baseFare = update(.baseFare, amount)
@@ -37,26 +39,30 @@ struct TimetableRowReader {
         command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
         warnings = times.warnings.distinct
         // A cell that equals the stored name must not become a change because its spaces were cleaned.
-        if let stored, row.cells[.destination] == stored.destination { command.destination = stored.destination }
+        if row.cells[.destination] == stored?.destination { command.destination = nil }
         if row.cells[.origin] == stored?.origin { command.origin = .keep }
         guard problems.isEmpty else { return nil }
+        var invalid: [Problem]
         do {
-            return try FlightSchedule.read(JSON.encode(command))
+            command = try FlightSchedule.read(JSON.encode(command))
+            invalid = command.problems(after: stored)
         } catch {
-            problems = (error.reply.problems ?? []).map { TimetableRemark("\($0.field) \($0.problem)") }
-            return nil
+            invalid = error.reply.problems ?? []
         }
+        problems = invalid.map { TimetableRemark("\($0.field) \($0.problem)") }
+        return problems.isEmpty ? command : nil
     }
 
-    private mutating func required<Value: Sendable & Equatable>(
-        _ column: TimetableColumn, _ stored: Value?, _ parse: Parser<Value>
+    /// Reads a value that every flight has; nil if the file lacks the column.
+    private mutating func unremovable<Value: Sendable & Equatable>(
+        _ column: TimetableColumn, isRequired: Bool, _ parse: Parser<Value>
     ) -> Value? {
         let change = update(column, parse)
         if change == .remove { problems.append(TimetableRemark("\(column.rawValue) is empty")) }
-        if row.cells[column] == nil, stored == nil {
+        if row.cells[column] == nil, isRequired {
             problems.append(TimetableRemark("a new flight needs the column \(column.rawValue)"))
         }
-        return change.applied(to: stored)
+        return change.applied(to: nil)
     }
 
     private mutating func update<Value>(_ column: TimetableColumn, _ parse: Parser<Value>) -> FieldUpdate<Value> {

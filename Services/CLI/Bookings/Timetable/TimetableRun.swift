@@ -22,14 +22,11 @@ struct TimetableRun {
             throw ExitCode(error.status)
         }
         // --yes is needed to apply any file, so it does not show that the user has read the warnings.
-        let asks =
-            isConfirmed && !force && broker.isInteractive && plan.hasChangesWithWarnings && plan.count(.problem) == 0
+        let asks = isConfirmed && !force && plan.hasChangesWithWarnings && plan.count(.problem) == 0
         if asks {
-            plan.writePreview()
-            guard ConfirmationPrompt.askYesOrNo("Apply the timetable anyway?") else {
-                Output.error.line("Nothing was sent.")
-                throw ExitCode(1)
-            }
+            if broker.json { plan.writeJSON(isApplied: false) } else { plan.writeChanges() }
+            plan.writeWarnings()
+            try ConfirmationPrompt.requireConsent("Apply the timetable anyway?", option: "--force", broker)
             // Flights may have changed or sold seats while the question was open.
             plan = try await broker.withClient { client throws(ClientError) in try await compare(file, client) }
         }
@@ -39,7 +36,10 @@ struct TimetableRun {
             plan.writeJSON(isApplied: isApplied)
             plan.writeWarnings()
         } else {
-            if !asks { plan.writePreview() }
+            if !asks {
+                plan.writeChanges()
+                plan.writeWarnings()
+            }
             plan.writeResult()
             Output.standard.line(conclusion(plan, isApplied: isApplied))
         }
@@ -104,7 +104,7 @@ struct TimetableRun {
     private func apply(_ plan: inout TimetablePlan, _ client: BookingClient) async throws(ClientError) {
         do throws(ClientError) {
             for indices in plan.batches {
-                let commands = indices.compactMap { plan.entries[$0].command }
+                let commands = indices.compactMap { plan.entries[$0].changes }
                 let answers = try await client.askAll(commands, timeout: broker.options.commandTimeout)
                 for (index, answer) in zip(indices, answers) { plan.entries[index].record(answer) }
             }
@@ -120,8 +120,12 @@ struct TimetableRun {
         }
         if !plan.entries.contains(where: \.isChange) { return "There is nothing to change." }
         if isApplied { return "The timetable is applied." }
-        let needsOption = !options.movePassengers && plan.entries.contains { $0.movedSeats > 0 }
-        return "Nothing has happened yet: add --yes\(needsOption ? " and --move-passengers" : "")."
+        var options = ["--yes"]
+        if !self.options.movePassengers, plan.entries.contains(where: { $0.movedSeats > 0 }) {
+            options.append("--move-passengers")
+        }
+        if !force, !broker.canAsk, plan.hasChangesWithWarnings { options.append("--force") }
+        return "Nothing has happened yet: add \(options.joined(separator: " and "))."
     }
 }
 

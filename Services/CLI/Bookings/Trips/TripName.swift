@@ -12,18 +12,20 @@ struct TripName: ParsableArguments {
     var text: String
     @Option(
         help: ArgumentHelp(
-            "What <trip> is. Needed if it matches several trips, "
-                + "and for a number in a script or with --yes, if any request or group id consists of digits.",
+            "What <trip> is. Needed if it matches several trips, and to change a trip that is named by digits in a "
+                + "script, with --yes or with --json.",
             valueName: "kind"))
     var by: Kind?
 
     private typealias Match = (kind: Kind, trip: TripBookings)
 
     /// Looks up the trip.
+    /// - Parameter actsUnasked: whether the command changes the trip without a question.
     func find(actsUnasked: Bool, _ broker: Broker) async throws -> TripBookings {
+        if by == nil, actsUnasked { try BookingNumber.refuseDigits(text, kinds: Kind.allValueStrings) }
         let matches = try await broker.withClient { client throws(ClientError) in try await self.matches(broker, client)
         }
-        guard var match = matches.first else {
+        guard let match = matches.first else {
             throw TripProblem.notFound("No trip matches \(text.shown). `bookings find` searches by name or address.")
         }
         guard matches.allSatisfy({ $0.trip.bookings[0].id == match.trip.bookings[0].id }) else {
@@ -33,13 +35,6 @@ struct TripName: ParsableArguments {
             throw TripProblem.ambiguous(
                 "\(text.shown) matches several trips. Add \(choices.joined(separator: ", or ")).")
         }
-        if by == nil, matches.map(\.kind) == [.number],
-            !BookingNumber.isMeant(in: match.trip, actsUnasked: actsUnasked, broker)
-        {
-            throw TripProblem.notFound("No trip matches. " + BookingNumber.advice(on: text))
-        }
-        // The flag describes the installation, and does not belong in the output of `trip show --json`.
-        match.trip.hasNumericIDs = nil
         return match.trip
     }
 
@@ -61,7 +56,7 @@ struct TripName: ParsableArguments {
     private func query(by kind: Kind) -> TripQuery? {
         let id = PastedText.name(in: text)
         return switch kind {
-        case .number: (by == .number ? Int(id) : BookingNumber.read(text)).map(BookingNumber.query)
+        case .number: (by == .number ? Int(id) : BookingNumber.read(text)).map(TripQuery.init(bookingNumber:))
         case .request: TripQuery(requestID: id)
         case .group: TripQuery(groupID: id)
         }

@@ -20,14 +20,13 @@ struct TripOptions: ParsableArguments {
     var passengers: [String] = []
     @Flag(help: "Only show the affected bookings.")
     var dryRun = false
-    @Flag(help: "Don't ask for confirmation on a terminal.")
-    var yes = false
+    @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     /// Looks up the trip, and passes it to `work` with the selection that the options describe.
     func withTrip(_ work: (BookedTrip, TripSelection) async throws -> Void) async throws {
         try await broker.reportingProblems {
-            let found = try await name.find(actsUnasked: yes, broker)
+            let found = try await name.find(actsUnasked: !dryRun && !confirmation.asksRoutinely(broker), broker)
             let trip = try await broker.lookUp { await $0.complete(found) }
             try await work(trip, TripSelection(of: trip, legs: legs, passengers: passengers))
         }
@@ -41,7 +40,7 @@ struct TripOptions: ParsableArguments {
 
     /// Shows the plan, and asks for confirmation on a terminal.
     /// - Returns: false for a dry run, and for a plan without bookings.
-    /// - Throws: status 1 if the user declines.
+    /// - Throws: status 1 if the user declines, or if a script has a warning.
     func approves(_ plan: TripPlan) throws -> Bool {
         guard plan.bookings.count <= BookingGroup.sizes.upperBound else {
             throw TripProblem.ambiguous(
@@ -54,12 +53,12 @@ struct TripOptions: ParsableArguments {
             plan.write()
         }
         if plan.bookings.isEmpty { return false }
-        ConfirmationPrompt.warn(plan.warnings)
         if dryRun {
+            ConfirmationPrompt.warn(plan.warnings)
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return false
         }
-        if !yes { try ConfirmationPrompt.ask("Continue?", if: broker.isInteractive) }
+        try confirmation.confirm("Continue?", despite: plan.warnings, always: true, broker)
         return true
     }
 

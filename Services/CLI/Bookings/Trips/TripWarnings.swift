@@ -69,10 +69,9 @@ extension BookedTrip {
         return warnings
     }
 
-    /// Warns if `booking.cancel` refunds a flown booking, or leaves unflown bookings of the trip.
+    /// Warns if `booking.cancel` leaves unflown bookings of the trip.
     func warnings(aboutCancelling requestID: String) -> [String] {
-        guard let booking = confirmed.first(where: { $0.id == requestID }) else { return [] }
-        if hasDeparted(booking) { return warnings(aboutRefunding: [booking]) }
+        guard let booking = confirmed.first(where: { $0.id == requestID }), !hasDeparted(booking) else { return [] }
         let rest = confirmed(except: [booking]).filter { !hasDeparted($0) }
         guard !rest.isEmpty else { return [] }
         let advice = "To include them: bookings trip cancel \(booking.number)"
@@ -80,16 +79,14 @@ extension BookedTrip {
             + warnings(aboutChildrenWithout: [booking])
     }
 
-    /// Warns if any of the bookings has been flown.
-    func warnings(aboutRefunding bookings: [BookingSummary]) -> [String] {
-        let flown = bookings.filter(hasDeparted)
-        guard let first = flown.first else { return [] }
+    /// Names the flown bookings that a cancellation would refund; nil if there are none.
+    /// - Parameter requestID: the booking to cancel; nil for the whole trip.
+    func objection(toRefunding requestID: String?) -> String? {
+        let flown = confirmed.filter { hasDeparted($0) && (requestID == nil || $0.id == requestID) }
+        guard let first = flown.first else { return nil }
         let hasRest = confirmed.contains { !hasDeparted($0) }
-        return [
-            "This cancels and refunds bookings whose flight has departed (\(flown.flightIDs.joined(separator: ", "))): "
-                + "\(flown.namesAndNumbers)."
-                + (hasRest ? " To cancel only what has not been flown: bookings trip cancel \(first.number)" : "")
-        ]
+        return "The flight has departed (\(flown.flightIDs.joined(separator: ", "))) for \(flown.namesAndNumbers)."
+            + (hasRest ? " To cancel only what has not been flown: bookings trip cancel \(first.number)" : "")
     }
 }
 
@@ -98,17 +95,15 @@ extension BookingSummary {
 }
 
 extension Broker {
-    /// Looks up a trip, and returns the warnings that the closure derives from it. There are no warnings if the lookup
-    /// fails, as it does with the services or the broker definitions of release 0.5.
-    func warnings(about query: TripQuery, _ warnings: (BookedTrip) -> [String]) async throws -> [String] {
-        // On a terminal, wait long enough for a service to restart, because the reply determines whether the user must
-        // confirm.
-        let limit = isInteractive ? timeout : lookupTimeout
-        return try await withClient { client throws(ClientError) -> [String] in
+    /// Looks up the trip about which a command may have to warn; nil if the lookup fails.
+    func trip(_ query: TripQuery, for confirmation: ConfirmationPrompt) async throws -> BookedTrip? {
+        // If a warning would stop the command, wait long enough for a service to restart.
+        let limit = confirmation.yes ? lookupTimeout : timeout
+        return try await withClient { client throws(ClientError) -> BookedTrip? in
             guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: limit) else {
-                return []
+                return nil
             }
-            return warnings(await lookups(on: client).complete(trip))
+            return await lookups(on: client).complete(trip)
         }
     }
 }

@@ -13,7 +13,8 @@ extension Trips {
             discussion: """
                 The old bookings are refunded, and the new bookings get new numbers. The exchange takes place only at \
                 the prices that the command has shown. Caramelo takes no payments: collect or refund the difference \
-                yourself. On the same flight, --pet and --no-pet keep the fare, so the difference is the pet fee.
+                yourself. On the same flight, --pet and --no-pet keep the fare, so the difference is the pet fee. \
+                Otherwise a new booking has the pet and the promotion of the booking that it replaces.
 
                 Without --leg, --to replaces the only leg on the route of the new flight, and --pet alone applies to \
                 all legs that have not been flown.

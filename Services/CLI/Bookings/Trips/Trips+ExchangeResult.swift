@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Sends an exchange, and prints its result.
 extension Trips.ExchangeTrip {
@@ -56,6 +57,10 @@ extension Trips.ExchangeTrip {
         let causes = rejection.bookings.filter { $0.reason != .group }.compactMap(\.reason).distinct
         let reason = causes.map(\.sentence).joined(separator: "; ")
         Output.error.line(Output.error.styled("✘ ", .red) + "The exchange was rejected: \(reason).")
+        for problem in rejection.bookings.flatMap({ $0.problems ?? [] }).distinct {
+            let advice = problem.isMissingFlight ? ": choose a flight with --to" : ""
+            Output.error.line("  \(problem.field) \(problem.problem)\(advice)".printable)
+        }
         let isInDoubt = rejection.bookings.contains { $0.reason == .flightCancelled }
         let doubt = "If that happened during the exchange, the old bookings are cancelled: check `bookings trip show`."
         Output.error.line(isInDoubt ? doubt : TripOptions.unchanged)

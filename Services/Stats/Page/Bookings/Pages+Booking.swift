@@ -72,11 +72,13 @@ extension Pages {
     func resend(_ context: RequestContext) async throws -> Response {
         let command = try BookingResend.read(JSON.encode(BookingResend(requestID: context.form["id"] ?? "")))
         let id = command.requestID
-        let reply: CommandReply? =
+        var reply = await queries.refusal(ofResending: id)
+        if reply == nil {
             switch await queries.ask(command, id: "\(id).resend.\(context.action)") {
-            case .success(let reply), .failure(.rejected(let reply)): reply
-            case .failure: nil
+            case .success(let answer), .failure(.rejected(let answer)): reply = answer
+            case .failure: break
             }
+        }
         if reply?.ok == true {
             let author = context.recordedAuthor ?? ""
             logger.info("resending a confirmation", metadata: ["request_id": "\(id)", "by": "\(author)"])

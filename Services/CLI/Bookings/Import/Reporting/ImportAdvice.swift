@@ -10,7 +10,8 @@ enum ImportAdvice {
     static let decide = "correct it in the list; or correct it here, and empty this cell"
     static let anotherID = "if this is a different booking, give the row its own request_id"
 
-    static func rejected(_ reason: BookingOutcome.Reason) -> String {
+    static func rejected(_ reason: BookingOutcome.Reason, problems: [Problem] = []) -> String {
+        if problems.contains(where: \.isMissingFlight) { return "enter a flight in the column flight_id" }
         if reason.concernsFlight { return "choose another flight" }
         return switch reason {
         case .unknownDestination: "correct the destination, or register it (bookings destination set)"

@@ -126,6 +126,7 @@ struct ImportReport: Sendable {
     mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
         var printed = Row(row.location, outcome.requestID, outcome.status.rawValue)
         printed.reason = outcome.reason?.rawValue
+        printed.problem = outcome.problems.map { Self.sentence($0, row.request) }
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
         printed.bookingNumber = outcome.bookingNumber
         printed.totalPrice = outcome.totalPrice
@@ -138,13 +139,19 @@ struct ImportReport: Sendable {
         case .confirmed: file?.add(booked, "confirmed")
         case .rejected:
             let code = outcome.reason ?? "rejected"
-            let reason = Self.sentence(code, row.request)
+            let reason = printed.problem ?? Self.sentence(code, row.request)
             refusals.add(row.location, reason)
-            file?.add(booked, "rejected", reason, ImportAdvice.rejected(code), isRejected: true)
+            let advice = ImportAdvice.rejected(code, problems: outcome.problems ?? [])
+            file?.add(booked, "rejected", reason, advice, isRejected: true)
         case .cancelled:
             refusals.add(row.location, "the booking has since been cancelled")
             file?.add(booked, "cancelled", "the booking has since been cancelled")
         }
+    }
+
+    private static func sentence(_ problems: [Problem], _ request: BookingRequest) -> String {
+        let seat = ": a booking to \(request.destination.shown) needs a seat on a flight"
+        return problems.map { "\($0.field) \($0.problem)\($0.isMissingFlight ? seat : "")" }.joined(separator: "; ")
     }
 
     /// Describes the reason for a rejection, including the value that needs correction.
