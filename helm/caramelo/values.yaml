@@ -287,7 +287,7 @@ figuresIngress:
   from: []
 
 # `helm test` books under this address, waits for the outcome, and cancels. The address gets mails if mail is on.
-# With REQUIRE_FLIGHT, the test only requests a quote. Without any destination, it only requests the report.
+# If a booking needs a flight, the test only requests a quote. Without any destination, it only requests the report.
 testEmail: helm-test@example.com
 
 # The load of the Job that verifies your own chaos experiments (docs/operating/chaos.md): its duration, and its commands

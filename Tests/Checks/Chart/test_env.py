@@ -10,7 +10,9 @@ from harness import ROOT
 from .support import by_key
 
 SOURCES = "".join(path.read_text(encoding="utf-8") for folder in ("Services", "Shared/Runtime") for path in (ROOT / folder).rglob("*.swift"))
-SWITCHES = sorted({*re.findall(r'\bflag\(\s*"([A-Z_]+)", default', SOURCES), *re.findall(r'"([A-Z_]+)", \["0", "1"\]', SOURCES)})
+SWITCHES = sorted({*re.findall(r'\bflag\(\s*"([A-Z_]+)", default', SOURCES), *re.findall(r'"([A-Z_]+)", \["0", "1"\]', SOURCES)}
+                  # booking-intake reads this former setting only to refuse it.
+                  - {"PUBLISH_BOOKING_CHANGED"})
 INTEGERS = sorted(set(re.findall(r'\binteger\(\s*"([A-Z_]+)",\s+default', SOURCES)))
 
 

@@ -72,12 +72,15 @@ def test_notes_name_the_test_command():
     assert "helm test caramelo" in chart.notes({})
 
 
-@pytest.mark.parametrize("values, books", [
-    ({"defaults": REQUIRED}, False), ({"services": {"booking-intake": REQUIRED}}, False),
-    ({"defaults": REQUIRED, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, True)])
-def test_helm_test_books_only_if_no_flight_is_required(values, books):
-    pod = json.dumps([found for found in chart.render(values=values) if found["kind"] == "Pod"])
-    assert ("bookings request" in pod, "bookings quote" in pod) == (books, not books)
+@pytest.mark.parametrize("values, flights, books", [
+    ({}, [], True), ({}, [{"flight_id": "AV1"}], False),
+    ({"defaults": REQUIRED}, [], False), ({"services": {"booking-intake": REQUIRED}}, [], False),
+    ({"defaults": REQUIRED, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, [{"flight_id": "AV1"}], True)])
+def test_helm_test_books_only_if_no_flight_is_required(values, flights, books):
+    *shell, script = by_key(chart.render(values=values))["Pod", "caramelo-test"]["spec"]["containers"][0]["command"]
+    replies = f"""destination) echo '"Bogotá"';; flight) echo '{json.dumps({"flights": flights})}';;"""
+    commands = output_of(*shell, f"bookings() {{ case $1 in {replies} *) echo $1;; esac; }}\n{script}").split()
+    assert commands == (["request", "cancel"] if books else ["quote"])
 
 
 @pytest.mark.parametrize("values, word", REFUSED)

@@ -62,7 +62,7 @@ floating-point numbers, and would print 1500000 as 1.5e+06. The services' switch
 true or false. values.schema.json refuses the values whose meaning is uncertain.
 */}}
 {{- define "caramelo.envAsText" -}}
-{{- $switches := list "FAST_RETRY" "MAIL_TEST_BOOKINGS" "PUBLISH_BOOKING_CHANGED" "REQUIRE_FLIGHT" "SAMPLE_DESTINATIONS" }}
+{{- $switches := list "FAST_RETRY" "MAIL_TEST_BOOKINGS" "REQUIRE_FLIGHT" "SAMPLE_DESTINATIONS" }}
 {{- range $variable, $value := . }}
   {{- $text := kindIs "string" $value | ternary (toString $value) (toJson $value) }}
   {{- if has $variable $switches }}{{ $text = dig $text $text (dict "true" "1" "false" "0") }}

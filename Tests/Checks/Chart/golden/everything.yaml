@@ -2394,6 +2394,12 @@ spec:
               echo "booking-intake and stats answer. To test pricing too, register a destination and repeat the test."
               exit
           fi
+          list_flights() { flights=$(bookings flight list --destination="$destination" --json --timeout 10); }
+          retry list_flights
+          case $flights in *'"flight_id"'*)
+              retry bookings quote --destination="$destination" --timeout 10
+              exit
+          esac
           id=helm-test-$(cat /proc/sys/kernel/random/uuid)
           retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
           bookings cancel "$id" --timeout 60

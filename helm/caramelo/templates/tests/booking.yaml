@@ -19,15 +19,20 @@ if [ -z "$destination" ]; then
     exit
 fi
 ` }}
-{{- /* With REQUIRE_FLIGHT, a booking would take a real seat. A quote also passes through booking-intake and pricing. */}}
-{{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
-{{- if eq (toString ($intake.env).REQUIRE_FLIGHT) "1" }}
-{{- $script = print $script `retry bookings quote --destination="$destination" --timeout 10` }}
-{{- else }}
-{{- $script = print $script `id=helm-test-$(cat /proc/sys/kernel/random/uuid)
+{{- /* A booking that needs a flight would take a real seat. A quote also passes through booking-intake and pricing. */}}
+{{- $quote := `retry bookings quote --destination="$destination" --timeout 10` }}
+{{- $booking := `id=helm-test-$(cat /proc/sys/kernel/random/uuid)
 retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
 bookings cancel "$id" --timeout 60` }}
-{{- end }}
+{{- $byFlights := printf `list_flights() { flights=$(bookings flight list --destination="$destination" --json --timeout 10); }
+retry list_flights
+case $flights in *'"flight_id"'*)
+    %s
+    exit
+esac
+%s` $quote $booking }}
+{{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
+{{- $script = print $script (dig (toString ($intake.env).REQUIRE_FLIGHT) $byFlights (dict "1" $quote "0" $booking)) }}
 {{- $login := dict "user" "upstream" }}
 {{- with .Values.rabbitmq.urlSecret }}
 {{- $login = dict "secretEnv" (include "caramelo.testLogins" .) }}
