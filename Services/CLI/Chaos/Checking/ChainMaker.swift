@@ -11,6 +11,9 @@ package struct ChainMaker: Sendable {
         case repliesOnly
     }
 
+    /// Whether the commands must have the same effect in release 1.4. A chain then has no revision twice, and repeats
+    /// no change of a flight or fare.
+    package var isUpgrading = false
     private var random: SeededGenerator
     private let prefix: String
     private let destination: String
@@ -57,7 +60,7 @@ package struct ChainMaker: Sendable {
     /// Generates a request followed by changes and comments, often with a cancellation among them or at the end.
     private mutating func booking(email: String) -> Chain {
         let id = "\(prefix)-k\(serial)"
-        let flight = random.happens(80) ? roomyFlights[0] : nil
+        let flight = random.happens(95) ? roomyFlights[0] : nil
         var request = random.request(id, name: "", email: email, to: destination, on: flight)
         request.fields["passenger_name"] = .text("Ana")
         request.fields["email"] = .text(email)
@@ -96,10 +99,11 @@ package struct ChainMaker: Sendable {
         return details
     }
 
-    /// Most revisions increase along the chain, but some are outdated and some are missing.
+    /// Most revisions increase along the chain, but some are outdated, used twice or missing.
     private mutating func revision(at index: Int) -> Int? {
         if random.happens(10) { return nil }
-        return random.happens(70) ? index + 1 : random.number(0...index)
+        let revision = random.happens(70) ? index + 1 : random.number(0...index)
+        return isUpgrading ? 10 * revision + 9 - index : revision
     }
 
     // MARK: Flights and fares
@@ -111,7 +115,7 @@ package struct ChainMaker: Sendable {
             return .schedule(
                 FlightChange(flight, to: destination, departs: departs, seats: version, revision: revision))
         }
-        return Chain(flight, links(commands))
+        return Chain(flight, repeatingFirst(links(commands)))
     }
 
     private mutating func fareChanges() -> Chain {
@@ -120,7 +124,12 @@ package struct ChainMaker: Sendable {
         let commands = versions().map { version, revision -> Command in
             .set(DestinationChange(name, Fare(base: version * 1_000_000, tax: version, petTax: 0), revision: revision))
         }
-        return Chain(name, links(commands))
+        return Chain(name, repeatingFirst(links(commands)))
+    }
+
+    /// Sometimes repeats the first link at the end. The duplicate must not undo the later changes.
+    private mutating func repeatingFirst(_ links: [Chain.Link]) -> [Chain.Link] {
+        links[0].messageID != nil && !isUpgrading && random.happens(40) ? links + [links[0]] : links
     }
 
     /// Picks a sequence of two to five values from 1 to 3, never the same value twice in a row.

@@ -88,6 +88,9 @@ package struct Observations: Sendable {
         package var body: [UInt8]
         /// The letter's queue, reason and detail, for the text of a finding.
         package var reason = ""
+        /// The letter's `reason` alone, which for a refused command is the code of the refusal.
+        package var code = ""
+        package var routingKey = ""
 
         package init(_ body: [UInt8]) { self.body = body }
 
@@ -96,6 +99,8 @@ package struct Observations: Sendable {
             let bytes = (listed["body_base64"] as? String).flatMap { Data(base64Encoded: $0) }.map(Array.init)
             body = (listed["body"] as? String).map { Array($0.utf8) } ?? bytes ?? []
             reason = ["queue", "reason", "detail"].compactMap { listed[$0] as? String }.joined(separator: ", ")
+            code = listed["reason"] as? String ?? ""
+            routingKey = listed["routing_key"] as? String ?? ""
         }
     }
 

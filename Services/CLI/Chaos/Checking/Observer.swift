@@ -111,7 +111,7 @@ package struct Observer: Sendable {
         }
     }
 
-    /// Cancels the bookings of the given requests, and retries for about a minute.
+    /// Cancels the bookings of the given requests, also on departed flights, and retries for about a minute.
     /// - Parameter client: publishes the cancellations.
     /// - Returns: the request ids that may still be booked.
     package func cancel(_ ids: Set<String>, by client: BookingClient) async -> Set<String> {
@@ -121,7 +121,7 @@ package struct Observer: Sendable {
             if let known = try? await bookings(remaining) {
                 remaining = remaining.filter { id in known[id]?.outcome.map { $0.status == .confirmed } ?? true }
                 let messages = remaining.filter { known[$0] != nil }.map {
-                    ClientMessage(RoutingKey.bookingCancel, Command.cancel($0).body)
+                    ClientMessage(RoutingKey.bookingCancel, JSON.encode(BookingCancel(requestID: $0, force: true)))
                 }
                 try? await client.publish(messages, timeout: .seconds(60))
             }

@@ -4,11 +4,6 @@ import Foundation
 
 /// Generates random valid and invalid requests.
 extension SeededGenerator {
-    /// The seed in `CARAMELO_TEST_SEED`, or a random seed if that variable is not set.
-    package static var seed: UInt64 {
-        ProcessInfo.processInfo.environment["CARAMELO_TEST_SEED"].flatMap { UInt64($0) } ?? .random(in: 0..<1_000_000)
-    }
-
     /// Generates a valid request, with a random choice among equivalent spellings of its fields.
     package mutating func request(
         _ id: String, name: String, email: String, to destination: String, on flight: String?
@@ -57,11 +52,12 @@ extension SeededGenerator {
         }
         if fields["has_pet"] == .flag(false), happens(30) { fields["has_pet"] = happens(50) ? nil : .null }
         if fields["expires_at"] == nil, happens(10) { fields["expires_at"] = .null }
-        if happens(10) { fields["note"] = .text("\u{1F36C} \\ \n") }
+        if happens(10) { fields["x_note"] = .text("\u{1F36C} \\ \n") }
+        if happens(5) { fields["note"] = .null }
         return SentRequest(id: request.id, fields: fields)
     }
 
-    /// Makes one to three fields of a request invalid.
+    /// Gives a request one to three invalid or unknown fields.
     package mutating func invalidated(_ request: SentRequest) -> SentRequest {
         let invalidFields: [(String, Value)] = [
             ("passenger_age", .integer(131)), ("passenger_age", .text("9")), ("passenger_age", .flag(true)),
@@ -72,6 +68,7 @@ extension SeededGenerator {
             ("destination", .text(String(repeating: "z", count: 101))), ("destination", .integer(3)),
             ("has_pet", .text("yes")), ("has_promotion", .integer(0)), ("flight_id", .text("")),
             ("expires_at", .text("2026-02-30T00:00:00Z")), ("expires_at", .text("soon")),
+            ("pet", .flag(true)), ("seat", .text("12A")),
         ]
         var request = request
         for _ in 0..<number(1...3) {

@@ -6,7 +6,8 @@ package struct StateComparison {
     private let observed: Observations
     package private(set) var differences: [Difference] = []
 
-    package init(_ oracle: Oracle, _ observed: Observations) {
+    /// - Parameter undelivered: the bodies of the refused commands whose replies may have been undeliverable.
+    package init(_ oracle: Oracle, _ observed: Observations, undelivered: Set<[UInt8]> = []) {
         self.oracle = oracle
         self.observed = observed
         compareBookings()
@@ -18,7 +19,7 @@ package struct StateComparison {
         compareFlights()
         compareCustomers()
         compareDestinations()
-        compareDeadLetters()
+        compareDeadLetters(allowing: oracle.possibleDeadLetters.union(undelivered))
     }
 
     private mutating func report(_ subject: String, _ problem: String, _ kind: Difference.Kind = .unexpected) {
@@ -106,14 +107,14 @@ package struct StateComparison {
     }
 
     /// Checks that the bodies of the dead letters are exactly the expected bodies, byte for byte.
-    private mutating func compareDeadLetters() {
+    private mutating func compareDeadLetters(allowing possible: Set<[UInt8]>) {
         func text(_ body: [UInt8]) -> String { String(decoding: body.prefix(160), as: UTF8.self) }
         var expected: [[UInt8]: Int] = [:]
         for body in oracle.deadLetters { expected[body, default: 0] += 1 }
         for letter in observed.deadLetters {
             if let missing = expected[letter.body], missing > 0 {
                 expected[letter.body] = missing - 1
-            } else if oracle.possibleDeadLetters.contains(letter.body) {
+            } else if possible.contains(letter.body) {
                 continue
             } else if expected[letter.body] != nil {
                 report(text(letter.body), "is an extra dead letter", .duplicated)

@@ -63,7 +63,7 @@ package struct Translator: Sendable {
         if object["bookings"] != nil { return .done }
         let reply = try JSON.decode(CommandReply.self, from: body)
         switch command {
-        case .change, .trip(.change): if reply.repeated == true { return .repeated }
+        case .change, .trip(.change), .set, .schedule: if reply.repeated == true { return .repeated }
         default: break
         }
         if reply.ok { return reply.superseded == true ? .superseded : .done }

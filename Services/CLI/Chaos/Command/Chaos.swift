@@ -76,6 +76,8 @@ struct Chaos: LongRun {
     var trips = true
     @Flag(help: "Run booking-intake with REQUIRE_FLIGHT=1. With --amqp-url, the setting is detected instead.")
     var requireFlight = false
+    @Flag(help: "With --amqp-url: also accept the behaviour of 1.4, whose replicas or bindings are still in use.")
+    var upgrading = false
     @Option(
         help: ArgumentHelp("Run another executable as a service.", valueName: "service=path", visibility: .hidden))
     var replace: [Replacement] = []
@@ -110,6 +112,7 @@ struct Chaos: LongRun {
             throw ValidationError("--soak can't be combined with --amqp-url, --rollout or --cluster.")
         }
         if yes, !isInstallation { throw ValidationError("--yes requires --amqp-url.") }
+        if upgrading, !isInstallation { throw ValidationError("--upgrading requires --amqp-url.") }
         if !checkouts, !isInstallation {
             throw ValidationError("--no-checkouts requires --amqp-url. Other runs include checkouts.")
         }
@@ -147,7 +150,7 @@ struct Chaos: LongRun {
         let setup = Verdict.Setup(
             seed: seed, seconds: seconds, replicas: replicas, rate: rate, faults: Fault.names(chosen),
             deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak,
-            checkouts: checkouts, trips: trips, requiresFlight: requireFlight)
+            checkouts: checkouts, trips: trips, requiresFlight: requireFlight, upgrading: upgrading ? true : nil)
         if let deployment = setup.deployment, !yes {
             Output.error.line(
                 """

@@ -12,7 +12,7 @@ struct Checker {
     /// The events that the probe listens to. The others are internal to the services.
     static let events: Set = [
         "booking.confirmed", "booking.rejected", "booking.cancelled", "candy.accounted", "loyalty.awarded",
-        "customer.registered",
+        "customer.registered", "booking.changed",
     ]
 
     /// - Parameters:
@@ -20,21 +20,20 @@ struct Checker {
     ///   - observed: the final state of the system.
     ///   - oracle: the state before the run.
     ///   - deleted: the queues that were deleted with their messages.
-    ///   - seesChanges: whether `booking.changed` events reach the probe.
     ///   - misdelivered: the errors in the outcomes that the publishers received.
     init(
         _ history: History, _ seen: SeenEvents, _ observed: Observations, after oracle: Oracle = Oracle(),
-        deleted: Set<String> = [], seesChanges: Bool = true, misdelivered: [Difference] = []
+        deleted: Set<String> = [], misdelivered: [Difference] = []
     ) {
         self.oracle = oracle
         for step in history.setup { check(Phase(begins: history.begins, ends: history.ends, step.map(\.issued))) }
-        check(Self.phase(of: history, seen, observed, seesChanges: seesChanges))
+        check(Self.phase(of: history, seen, observed))
         // A rebuild of the statistics restores lost candies, but does not publish their events again.
         let mayBeMissing: Set =
             deleted.contains { $0.hasPrefix("candy-accounting.confirmed") } ? ["candy.accounted"] : []
-        let events = Self.events.union(seesChanges ? ["booking.changed"] : [])
-        record(EventComparison(self.oracle, seen, events: events, mayBeMissing: mayBeMissing).differences)
-        record(StateComparison(self.oracle, observed).differences)
+        record(EventComparison(self.oracle, seen, events: Self.events, mayBeMissing: mayBeMissing).differences)
+        let undelivered = history.undeliveredRefusals(among: observed.deadLetters)
+        record(StateComparison(self.oracle, observed, undelivered: undelivered).differences)
         record(CorrectionChecker.differences(history, seen, observed))
         record(misdelivered)
         count(history, observed)
@@ -43,9 +42,7 @@ struct Checker {
 
     /// Converts the whole load into one phase. The outcomes come from the stored bookings, and the events are compared
     /// with them separately.
-    private static func phase(
-        of history: History, _ seen: SeenEvents, _ observed: Observations, seesChanges: Bool
-    ) -> Phase {
+    private static func phase(of history: History, _ seen: SeenEvents, _ observed: Observations) -> Phase {
         var phase = Phase(
             begins: history.begins, ends: history.ends, history.load.map(\.issued),
             outcomes: observed.bookings.mapValues(\.outcomes))
@@ -54,7 +51,7 @@ struct Checker {
         let corrected = history.load.filter { $0.planned.kind == .change }.flatMap(\.planned.command.requestIDs)
         phase.trips = history.trips
         let changed = Set(corrected + history.chains.map(\.chain.subject) + history.trips.flatMap(\.requestIDs))
-        phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seesChanges ? seen : nil)
+        phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seen)
         // After a change, only the confirmation event still has the original name and e-mail address.
         for id in changed {
             guard let published = seen.outcomes[id]?.decided, published.status == .confirmed else { continue }

@@ -51,7 +51,7 @@ struct DeploymentRun {
         }
         let health = try await FinalHealth.wait(at: amqpURL, timeout: timeout, log)
         var verdict = Verdict(setup: setup)
-        verdict.setup.requiresFlight = history.rules.requiresFlight
+        verdict.setup.requiresFlight = history.rules.requiresFlight == true
         do {
             let checker = try await compare(history, in: session)
             verdict.counts = checker.counts
@@ -62,6 +62,9 @@ struct DeploymentRun {
         }
         verdict.recordCoverage(of: session, health)
         verdict.recordMeasurements(of: session)
+        if history.rules.requiresFlight == false {
+            verdict.skip("a seat for every booking", because: "the installation behaves as with REQUIRE_FLIGHT=0")
+        }
         return verdict
     }
 
@@ -84,7 +87,7 @@ struct DeploymentRun {
     private func waitUntilQuiet(_ session: Session) async throws -> Bool {
         let loadEnd = session.loadEnd.withLock { $0 }
         let end = max(loadEnd + session.repairTime, .now + timeout / 4)
-        let filters = session.generator.destinations.map { Observations.Filter($0) }
+        let filters = session.destinations.map { Observations.Filter($0) }
         var last: [Observations.Filter: ReportStatistics] = [:]
         var lastReplyCount = 0
         while ContinuousClock.now < end {

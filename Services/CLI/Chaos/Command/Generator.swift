@@ -14,8 +14,9 @@ struct Generator: Sendable {
     /// Whether some commands are meant to become dead letters. It is false for rollouts and for runs against an
     /// existing installation, which also have no records, groups or flight cancellations.
     let hasDeadLetters: Bool
-    /// Whether the system rejects requests without a flight. If so, only a few such requests are generated.
-    var requiresFlight = false
+    /// The rules of the system. Only a few requests lack a flight that these rules require.
+    var rules = Rules() { didSet { chains.isUpgrading = rules.isUpgrading } }
+    private var requiresFlight: Bool { rules.requiresFlight == true }
     private var random: SeededGenerator
     private var chains: ChainMaker
     private var serial = 0
@@ -30,7 +31,7 @@ struct Generator: Sendable {
     private var cancelledFlightCount = 0
     /// The requests that already have a cancellation.
     private var cancelled: Set<String> = []
-    /// The latest revision of ``growingFlight`` and ``changingDestination``, which share one counter.
+    /// The latest revision of ``growingFlight`` and the changing fares, which share one counter.
     private var revision = 1
 
     init(seed: UInt64, count: Int, prefix: String, hasDeadLetters: Bool = true, scope: ChainMaker.Scope = .everything) {
@@ -54,6 +55,8 @@ struct Generator: Sendable {
     var destinationOfTrips: String { "\(prefix) Isla de viajes" }
     /// A destination whose fare grows with every revision.
     var changingDestination: String { "\(prefix) Isla variable" }
+    /// A destination that has no flights, and whose fare also changes.
+    var destinationWithoutFlights: String { "\(prefix) Isla sin vuelos" }
     /// A flight to ``changingDestination``, with seats for everyone.
     var flightToChanging: String { "\(prefix)-C" }
     /// Flights with seats for everyone.
@@ -78,7 +81,7 @@ struct Generator: Sendable {
 
     /// The setup commands in two steps: first the destinations, then the flights.
     mutating func setup() -> [[PlannedCommand]] {
-        let fares = (destinations + [changingDestination]).map { name in
+        let fares = (destinations + [changingDestination, destinationWithoutFlights]).map { name in
             let fare = Fare(
                 base: random.number(5_000_000...60_000_000), tax: random.number(0...5_000_000),
                 petTax: random.number(0...9_000_000))
@@ -162,7 +165,7 @@ struct Generator: Sendable {
         }
         var request = request()
         request.fields["flight_id"] = requiresFlight ? .text(roomyFlights[0]) : nil
-        if requiresFlight { request.fields["destination"] = .text(destinations[0]) }
+        request.fields["destination"] = .text(requiresFlight ? destinations[0] : destinationWithoutFlights)
         corrected = (request.id, 0)
         return plan(.request, .request(request))
     }
@@ -204,7 +207,7 @@ struct Generator: Sendable {
         return plan(kind, .request(request), wantsReply: random.happens(4))
     }
 
-    /// Makes a valid request.
+    /// Makes a request that is valid, except that a few requests lack a flight although their destination has flights.
     private mutating func request() -> SentRequest {
         var destination = random.happens(8) ? changingDestination : random.one(of: destinations) ?? ""
         var flight: String?
@@ -221,7 +224,8 @@ struct Generator: Sendable {
         case 40..<42:
             flight = growingFlight
             destination = destinations[0]
-        case 42..<96 where requiresFlight:
+        case 42..<76 where !requiresFlight: destination = destinationWithoutFlights
+        case 42..<96:
             flight = destinations.firstIndex(of: destination).map { roomyFlights[$0] } ?? flightToChanging
         default: break
         }
@@ -360,6 +364,7 @@ struct Generator: Sendable {
             return planned
         }
         let fare = Fare(base: 10_000_000 + 100_000 * revision, tax: 500_000, petTax: 90_000)
-        return plan(.set, .set(DestinationChange(changingDestination, fare, revision: revision)))
+        let destination = random.happens(50) ? changingDestination : destinationWithoutFlights
+        return plan(.set, .set(DestinationChange(destination, fare, revision: revision)))
     }
 }

@@ -28,6 +28,8 @@ struct History: Sendable {
     var ends = 0
     /// The rules by which the services decided the commands.
     var rules = Rules()
+    /// Whether faults may have kept replies from being delivered.
+    var mayLoseReplies = false
     /// The commands of the setup, step by step.
     var setup: [[Entry]] = []
     /// The commands of the main load, in no particular order.

@@ -91,7 +91,8 @@ final class Session: Sendable {
 
     /// The destinations that the run registers, except the destinations that chains create.
     var destinations: [String] {
-        generator.destinations + [generator.changingDestination, generator.destinationOfTrips]
+        generator.destinations
+            + [generator.changingDestination, generator.destinationWithoutFlights, generator.destinationOfTrips]
             + (checkoutLoad.map { [$0.maker.destination] } ?? [])
     }
 
@@ -108,9 +109,6 @@ final class Session: Sendable {
 
     /// The trips, each with the rounds that have begun.
     var trips: [Trip] { tripLoad?.sender.sent ?? [] }
-
-    /// Whether `booking.changed` events reach the probe. An existing installation may withhold them from listeners.
-    var seesChanges: Bool { setup.deployment == nil || probe.count(of: RoutingKey.bookingChanged) > 0 }
 
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
@@ -137,12 +135,15 @@ final class Session: Sendable {
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
         let isPrivate = setup.deployment == nil
-        generator.requiresFlight = isPrivate ? setup.requiresFlight : try await detectRequiredFlight()
-        history.rules = .init(requiresFlight: generator.requiresFlight, currency: translator.currency)
+        let requiresFlight = isPrivate ? (setup.requiresFlight ? true : nil) : try await detectRequiredFlight()
+        history.rules = .init(requiresFlight: requiresFlight, currency: translator.currency)
+        history.rules.isUpgrading = setup.isUpgrading
+        history.mayLoseReplies = !setup.isUndisturbed
+        generator.rules = history.rules
         let holdSeconds =
             isPrivate || checkoutLoad == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
         async let sent: Void = load.run(generator, rate: setup.rate)
-        async let checkoutsDone: Void? = checkoutLoad?.run(rate: setup.rate, holdSeconds: holdSeconds)
+        async let checkoutsDone: Void? = checkoutLoad?.run(setup, holdSeconds: holdSeconds)
         async let tripsDone: Void? = tripLoad?.run(beside: load, holdSeconds: holdSeconds)
         let due = ContinuousClock.now + .seconds(setup.seconds)
         loadEnd.withLock { $0 = due }
@@ -195,7 +196,7 @@ final class Session: Sendable {
             let observed = try await observe()
             let seen = probe.seen
             let checker = Checker(
-                withChains(history), seen, observed, after: oracle(), deleted: deleted, seesChanges: seesChanges,
+                withChains(history), seen, observed, after: oracle(), deleted: deleted,
                 misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
             let findings = NumberFormat.count(checker.findings.count, "finding")

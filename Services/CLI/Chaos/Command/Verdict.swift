@@ -24,6 +24,11 @@ struct Verdict: Codable, Sendable {
         var trips = true
         /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
         var requiresFlight = false
+        /// True with `--upgrading`; otherwise nil.
+        var upgrading: Bool?
+
+        /// Whether replicas or bindings of the previous release may take part.
+        var isUpgrading: Bool { upgrading == true || rollout?.from != nil }
 
         /// Whether the run has no faults or restarts, in which case the broker delivers each command exactly once.
         var isUndisturbed: Bool { faults.isEmpty && rollout == nil && deployment == nil }

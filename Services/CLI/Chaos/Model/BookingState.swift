@@ -83,6 +83,11 @@ struct BookingState: Hashable {
         -> Reply
     {
         if let messageID, applied[messageID] == change { return .repeated }
+        let reusesRevision = Details.fields.contains { name, path in
+            change.revision != nil && change.revision == revisions[name] && !isSuperseded(name, at: position)
+                && ![nil, details[keyPath: path]].contains(change.details[keyPath: path])
+        }
+        if reusesRevision { return .refused("invalid_request") }
         guard status == .confirmed else { return .refused("not_confirmed") }
         let newer = Details.fields.filter { field in
             change.details[keyPath: field.path] != nil && isNewer(change.revision, than: revisions[field.name])

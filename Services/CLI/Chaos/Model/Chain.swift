@@ -35,12 +35,6 @@ package struct Chain: Sendable, Hashable {
 
     /// The request with which a chain about a booking begins.
     package var request: SentRequest? { if case .request(let request)? = links.first?.command { request } else { nil } }
-
-    /// Whether one link must take effect before another. Without the publisher's name in the routing key, cancellations
-    /// use a different queue from changes and comments, so the two kinds may overtake each other.
-    func mustPrecede(_ first: Int, _ second: Int) -> Bool {
-        first < second && (isNamed || links[first].isCancellation == links[second].isCancellation)
-    }
 }
 
 /// A chain with the confirms and replies that its sender has received.

@@ -39,6 +39,8 @@ package struct Checkout: Sendable {
     /// Nil if the customer books without a hold.
     package var hold: Hold?
     package var purchase: Purchase?
+    /// The id of a further request that names the hold, for a passenger whose purchase was accepted.
+    package var repetition: String?
 
     package init(id: String, hold: Hold? = nil, purchase: Purchase? = nil) {
         self.id = id

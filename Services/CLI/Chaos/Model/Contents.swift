@@ -16,8 +16,22 @@ struct Contents: Sendable, Hashable {
     /// The invalid fields with their values (null if missing). The values are kept because requests with different
     /// invalid values are not duplicates.
     private(set) var invalid: [String: Value] = [:]
+    /// The fields that are not compared with a duplicate's, but make a new request invalid: unknown fields, and a
+    /// missing `flight_id` that is required.
+    var refused: Set<String>
+    /// The price at the fare of the hold that the request names. Without an expected total, it is the highest price.
+    var heldTotal: Int?
+    /// Whether the passenger has already used the request's hold on this flight.
+    var hasUsedHold = false
 
-    init(_ request: SentRequest, _ rules: Rules = Rules()) {
+    private static let names: Set = [
+        "passenger_name", "passenger_age", "email", "destination", "has_pet", "has_promotion", "flight_id",
+        "expires_at", "expected_total", "hold_id", "replaces",
+    ]
+
+    init(_ request: SentRequest) {
+        refused = Set(request.fields.filter { !$0.key.hasPrefix("x_") && $0.value != .null }.keys)
+            .subtracting(Self.names)
         name = read("passenger_name", of: request) { Self.text($0, 1...200) }
         age = read("passenger_age", of: request) { value in value.integer.flatMap { 0...130 ~= $0 ? $0 : nil } }
         email = read("email", of: request, Self.address)
@@ -25,16 +39,20 @@ struct Contents: Sendable, Hashable {
         hasPet = read("has_pet", of: request, otherwise: false, \.flag)
         hasPromotion = read("has_promotion", of: request, otherwise: false, \.flag)
         flight = optional("flight_id", of: request) { Self.text($0, 1...100) }
-        if rules.requiresFlight, request.fields["flight_id", default: .null] == .null { invalid["flight_id"] = .null }
         expires = optional("expires_at", of: request) { $0.text.flatMap(TimeParser.milliseconds) }
         expectedTotal = optional("expected_total", of: request, \.integer)
     }
 
-    var isValid: Bool { invalid.isEmpty }
+    /// The fields that a rejection must list.
+    var problems: Set<String> { refused.union(invalid.keys) }
+    var isValid: Bool { problems.isEmpty }
+    var lacksFlight: Bool { flight == nil && invalid["flight_id"] == nil }
 
-    /// Whether a request with these contents is a duplicate of another. Deadlines and expected totals may differ.
+    /// Whether a request with these contents is a duplicate of another. Deadlines, expected totals and holds may
+    /// differ.
     func duplicates(_ other: Contents) -> Bool {
         var same = self
+        (same.refused, same.heldTotal, same.hasUsedHold) = (other.refused, other.heldTotal, other.hasUsedHold)
         same.expires = other.expires
         same.expectedTotal = other.expectedTotal
         same.invalid["expires_at"] = other.invalid["expires_at"]

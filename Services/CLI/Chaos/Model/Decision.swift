@@ -15,6 +15,7 @@ enum Decision: Hashable {
         if !contents.isValid { return .rejected("invalid_request") }
         if let expires = contents.expires, expires <= time { return .rejected("expired") }
         guard let fare else { return .rejected("unknown_destination") }
+        if contents.hasUsedHold { return .rejected("hold_used") }
         if contents.flight == nil { return priced(contents, at: fare.keeping(paid)) }
         guard let flight else { return .rejected("unknown_flight") }
         if flight.destination != contents.destination { return .rejected("wrong_destination") }
@@ -25,10 +26,9 @@ enum Decision: Hashable {
     private static func priced(_ contents: Contents, at fare: Fare) -> Decision {
         let amounts = fare.amounts(hasPet: contents.hasPet == true, hasPromotion: contents.hasPromotion == true)
         let wantsSeat = contents.flight != nil
-        if let expected = contents.expectedTotal, expected != amounts.total {
-            return .priceChanged(amounts.total, wantsSeat: wantsSeat)
-        }
-        return .booked(amounts, wantsSeat: wantsSeat)
+        let isAgreed =
+            contents.expectedTotal.map { $0 == amounts.total } ?? (amounts.total <= contents.heldTotal ?? .max)
+        return isAgreed ? .booked(amounts, wantsSeat: wantsSeat) : .priceChanged(amounts.total, wantsSeat: wantsSeat)
     }
 
     /// Whether an outcome is consistent with this decision. A confirmation may or may not be the customer's first
@@ -56,7 +56,7 @@ extension Contents {
         let echo = outcome.echo
         let expected = Set(["passenger_name", "passenger_age", "email", "destination", "has_pet", "has_promotion"])
             .subtracting(invalid.keys)
-        guard Set(echo.keys) == expected, outcome.problems == Set(invalid.keys) else { return false }
+        guard Set(echo.keys) == expected, outcome.problems == problems else { return false }
         // Names are compared by bytes, because `==` ignores Unicode normalisation and the services may normalise only
         // destinations.
         let hasName = echo["passenger_name"]?.text.map { Array($0.utf8) } == name.map { Array($0.utf8) }

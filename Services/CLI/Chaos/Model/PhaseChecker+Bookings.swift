@@ -4,7 +4,7 @@ extension PhaseChecker {
     mutating func checkRequests(_ copies: [(SentRequest, IssuedCommand)], of id: String) {
         if let stored = before.bookings[id] {
             for (request, issued) in copies {
-                let isDuplicate = Contents(request, before.rules).duplicates(stored.contents)
+                let isDuplicate = contents(of: request).duplicates(stored.contents)
                 checkReply(
                     issued, id, allowed: isDuplicate ? allowedReplies(stored, id) : [.refused("request_id_reused")])
                 if !isDuplicate, !issued.wantsReply { expectDeadLetter(request.body, issued) }
@@ -16,16 +16,16 @@ extension PhaseChecker {
             return
         }
         // If the requests have different contents, any of them may have arrived first.
-        let candidates = Set(copies.map { Contents($0.0, before.rules) })
+        let candidates = Set(copies.map { self.contents(of: $0.0) })
         let winners = candidates.filter { contents in
             contents.isEchoed(by: decided) && decisions(contents).contains { $0.allows(decided, before.rules) }
         }
         // Outcomes do not contain every field, so several candidates may match. The replies then show which was first.
         func isRefused(_ contents: Contents) -> Bool {
-            copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply == .refused("request_id_reused") }
+            copies.contains { self.contents(of: $0.0) == contents && $0.1.reply == .refused("request_id_reused") }
         }
         func isAccepted(_ contents: Contents) -> Bool {
-            copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply != nil } && !isRefused(contents)
+            copies.contains { self.contents(of: $0.0) == contents && $0.1.reply != nil } && !isRefused(contents)
         }
         let likely = winners.first(where: isAccepted) ?? winners.first { !isRefused($0) }
         guard let winner = likely ?? winners.first else {
@@ -39,10 +39,10 @@ extension PhaseChecker {
         after.bookings[id] = booking
         let replies = allowedReplies(booking, id).union([.pending])
         for (request, issued) in copies {
-            let isDuplicate = Contents(request, before.rules).duplicates(winner)
+            let isDuplicate = contents(of: request).duplicates(winner)
             checkReply(issued, id, allowed: isDuplicate ? replies : [.refused("request_id_reused")])
             if issued.wantsReply { continue }
-            if winners.count > 1, winners.contains(Contents(request, before.rules)) {
+            if winners.count > 1, winners.contains(contents(of: request)) {
                 // It is unknown which of the matching requests arrived first.
                 after.possibleDeadLetters.insert(request.body)
             } else if !isDuplicate {
@@ -78,6 +78,12 @@ extension PhaseChecker {
                 }
             }
         }
+        if before.rules.isUpgrading, contents.heldTotal != nil {
+            // Release 1.4 sells at the current price once a hold has ended.
+            var unlimited = contents
+            unlimited.heldTotal = nil
+            decisions.formUnion(self.decisions(unlimited, keeping: paid))
+        }
         if contents.isValid, let flight = contents.flight, flightAlternatives[flight] != nil {
             decisions.insert(.rejected("flight_cancelled"))
         }
@@ -99,57 +105,6 @@ extension PhaseChecker {
         if !isCorrect { report(id, "became \(decided), but was \(record)") }
         after.bookings[id] = Oracle.Booking(
             contents: contents, destination: contents.destination, decided: decided, isRecord: true)
-    }
-
-    /// Checks all cancellations of one request, which may be in flight together with the request itself.
-    mutating func checkCancellations(
-        _ copies: [(String, IssuedCommand)], of id: String, _ requests: [(SentRequest, IssuedCommand)]
-    ) {
-        let cancelled = phase.outcomes[id]?.cancelled
-        guard let booking = after.bookings[id] else {
-            if cancelled != nil { report(id, "was cancelled, but never confirmed") }
-            for (_, issued) in copies where requests.isEmpty {
-                checkReply(issued, id, allowed: [.refused("not_found")])
-                if !issued.wantsReply { expectDeadLetter(Command.cancel(id).body, issued) }
-            }
-            // The request may never have arrived.
-            if !requests.isEmpty { after.possibleDeadLetters.insert(Command.cancel(id).body) }
-            return
-        }
-        let isNew = before.bookings[id] == nil
-        let expected: Reply = booking.decided.status == .rejected ? .refused("not_confirmed") : .done
-        let mayBeEarly = copies.filter { isNew && $0.1.mayPrecedeRequest }.map(\.1)
-        let body = Command.cancel(id).body
-        func followsRequest(_ issued: IssuedCommand) -> Bool { !isNew || !issued.mayPrecedeRequest }
-        func mustTakeEffect(_ issued: IssuedCommand) -> Bool {
-            let hasArrivedInTime = followsRequest(issued) && issued.isAcknowledged
-            return hasArrivedInTime || issued.reply == .done
-        }
-        for (_, issued) in copies {
-            if followsRequest(issued), issued.reply == .refused("not_found") {
-                report(id, "its cancellation was answered not_found, though it followed the request", .misordered)
-            } else {
-                checkReply(issued, id, allowed: [expected, .refused("not_found")])
-            }
-        }
-        if mayBeEarly.contains(where: { !$0.wantsReply }) { after.possibleDeadLetters.insert(body) }
-        if booking.decided.status == .rejected || booking.isCancelled {
-            if cancelled != nil, !booking.isCancelled { report(id, "was cancelled, but never confirmed") }
-            return
-        }
-        if let cancelled {
-            if cancelled != booking.cancelled {
-                report(id, "was cancelled as \(cancelled), but had been \(booking.decided)")
-            }
-            after.bookings[id]?.isCancelled = true
-        } else if copies.contains(where: { mustTakeEffect($0.1) }) {
-            report(id, "was not cancelled", .lost)
-        } else {
-            // A cancellation without a `reply_to` becomes a dead letter if it arrives before its request.
-            for (_, issued) in copies where !issued.wantsReply { expectDeadLetter(body, issued) }
-        }
-        let isRefused = copies.allSatisfy { $0.1.reply == .refused("not_found") && !$0.1.isRepeated }
-        if cancelled != nil, isRefused { report(id, "was cancelled, though that was refused") }
     }
 
     /// Checks that exactly one confirmed booking of each customer is marked as the first.

@@ -25,7 +25,8 @@ extension PhaseChecker {
         let mayRepeat = !sent.isUndisturbed && sent.chain.links.contains { $0.messageID == nil }
         let changes = mayRepeat ? nil : trace.changes
         let refusal = moveRule(to: booking.contents.destination)
-        let search = OrderSearch(sent: sent, start: Progress(booking: BookingState(booking))) { progress, link in
+        let start = Progress(booking: BookingState(booking))
+        let search = OrderSearch(sent: sent, rules: before.rules, start: start) { progress, link in
             let former = progress.booking.details
             let reply = progress.booking.apply(link.command, messageID: link.messageID, refusal)
             guard let changes, progress.booking.details != former else { return reply }
@@ -51,39 +52,36 @@ extension PhaseChecker {
     }
 
     private mutating func checkFareChain(_ sent: SentChain, _ trace: Trace) {
-        let search = OrderSearch<KnownDestination?>(sent: sent, start: nil) { known, link in
-            guard case .set(let change) = link.command else { return nil }
-            guard isNewer(change.revision, than: known?.revision) else {
-                return link.outdated(isConflict: change.revision == known?.revision && change.fare != known?.fare)
-            }
-            known = KnownDestination(fare: change.fare, revision: change.revision ?? known?.revision)
-            return .done
-        } isFinal: { known in
-            known?.fare == trace.fare
+        checkSettings(sent, result: trace.fare) { command in
+            guard case .set(let change) = command else { return nil }
+            return (change.fare, change.revision)
         }
-        checkExplanations(search, seen: trace.fare.map { "\($0)" } ?? "unknown")
         after.destinations[sent.chain.subject] = trace.fare.map { KnownDestination(fare: $0) }
     }
 
     private mutating func checkScheduleChain(_ sent: SentChain, _ trace: Trace) {
-        let search = OrderSearch<ScheduledFlight?>(sent: sent, start: nil) { flight, link in
-            guard case .schedule(let change) = link.command else { return nil }
-            let new = ScheduledFlight(
-                destination: change.destination, departs: TimeParser.milliseconds(change.departs) ?? 0,
-                seats: change.seats,
-                revision: change.revision ?? flight?.revision)
-            guard isNewer(change.revision, than: flight?.revision) else {
-                return link.outdated(isConflict: change.revision == flight?.revision && new != flight)
-            }
-            flight = new
-            return .done
-        } isFinal: { flight in
-            var flight = flight
-            flight?.revision = nil
-            return flight == trace.flight
+        checkSettings(sent, result: trace.flight) { command in
+            guard case .schedule(let change) = command else { return nil }
+            let departs = TimeParser.milliseconds(change.departs) ?? 0
+            let flight = ScheduledFlight(destination: change.destination, departs: departs, seats: change.seats)
+            return (flight, change.revision)
         }
-        checkExplanations(search, seen: trace.flight.map { "\($0)" } ?? "unknown")
         after.flights[sent.chain.subject] = trace.flight
+    }
+
+    /// Checks a chain whose links all set the values of one new flight or destination.
+    private mutating func checkSettings<Values: Hashable>(
+        _ sent: SentChain, result: Values?, read: @escaping (Command) -> (values: Values, revision: Int?)?
+    ) {
+        let rules = before.rules
+        let search = OrderSearch(sent: sent, rules: rules, start: SettingState<Values>()) { state, link in
+            // Release 1.4 executes a copy of such a command again.
+            let id = rules.isUpgrading ? nil : link.messageID
+            return read(link.command).map { state.set($0.values, revision: $0.revision, messageID: id) }
+        } isFinal: { state in
+            state.values == result
+        }
+        checkExplanations(search, seen: result.map { "\($0)" } ?? "unknown")
     }
 
     /// Reports a finding if no allowed order explains the chain. Otherwise, expects a dead letter for each refused link
@@ -120,15 +118,6 @@ extension PhaseChecker {
             if case .request = link.command { continue }
             after.possibleDeadLetters.insert(link.command.body)
         }
-    }
-}
-
-extension Chain.Link {
-    /// The expected result of a change whose revision is not new.
-    /// - Parameter isConflict: the change reuses the stored revision with different values. Without a `reply_to`, such
-    ///   a change is refused, and so becomes a dead letter.
-    fileprivate func outdated(isConflict: Bool) -> Reply {
-        isConflict && !wantsReply ? .refused("revision_reused") : .superseded
     }
 }
 

@@ -11,9 +11,11 @@ extension PhaseChecker {
             let isLater = isNewer(change.revision, than: stored?.revision)
             let mayRepeatRevision = issued.isRepeated && change.revision != nil
             let mayBeSuperseded = !isLater || change.revision != latest || mayRepeatRevision
-            checkReply(
-                issued, destination,
-                allowed: Set((isLater ? [.done] : []) + (mayBeSuperseded ? [.superseded] : [])))
+            var allowed = Set<Reply>((isLater ? [.done] : []) + (mayBeSuperseded ? [.superseded] : []))
+            if !isLater, change.revision == stored?.revision, change.fare != stored?.fare {
+                allowed = repliesToReusedRevision(issued, mayBeOutdated: !newer.isEmpty)
+            }
+            checkReply(issued, destination, allowed: allowed)
         }
         fares[destination] = Set([stored?.fare] + newer.map(\.0.fare))
         guard let last = newer.first(where: { $0.0.revision == latest })?.0 else { return }
@@ -51,17 +53,31 @@ extension PhaseChecker {
             }
             // If several reasons for a refusal apply, the contract allows any of them.
             if possibleFares.contains(nil) { allowed.insert(.refused("unknown_destination")) }
+            let state = ScheduledFlight(
+                destination: change.destination, departs: departs, seats: change.seats,
+                revision: change.revision ?? stored?.revision, baseFare: change.baseFare ?? stored?.baseFare)
+            if !isLater, change.revision == stored?.revision, state != stored {
+                allowed = repliesToReusedRevision(issued, mayBeOutdated: !laterRevisions.isEmpty)
+            }
             checkReply(issued, flight, allowed: allowed)
             let mayBeAccepted = issued.reply.map { $0 == .done || $0 == .superseded } ?? true
             guard isLater, possibleFares != [nil], mayBeAccepted else { continue }
             if issued.reply == .superseded, !issued.isRepeated { continue }
-            states.append(
-                ScheduledFlight(
-                    destination: change.destination, departs: departs, seats: change.seats,
-                    revision: change.revision ?? stored?.revision, baseFare: change.baseFare ?? stored?.baseFare))
+            states.append(state)
         }
         schedules[flight] = Set([stored] + states)
         if let last = states.max(by: { $0.revision ?? -1 < $1.revision ?? -1 }) { after.flights[flight] = last }
+    }
+
+    /// The allowed replies to a change that has the stored revision, but other values.
+    /// - Parameter mayBeOutdated: whether a change with a greater revision may have taken effect first.
+    private mutating func repliesToReusedRevision(_ issued: IssuedCommand, mayBeOutdated: Bool) -> Set<Reply> {
+        guard mayBeOutdated || before.rules.isUpgrading else {
+            if !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
+            return [.refused("invalid_request")]
+        }
+        if !issued.wantsReply { after.possibleDeadLetters.insert(issued.command.body) }
+        return [.refused("invalid_request"), .superseded]
     }
 
     /// Reports concurrent changes without distinct revisions, because only revisions determine which change wins.

@@ -13,7 +13,7 @@ extension PhaseChecker {
         if confirmed != 0, confirmed != decided.count { report(id, "is only partly booked: \(decided)") }
         if decided.allSatisfy({ $0.reason == "group" }) { report(id, "was rejected without a reason") }
         for (request, outcome) in zip(group.requests, decided) {
-            let contents = Contents(request, before.rules)
+            let contents = contents(of: request)
             let isCorrect = decisions(contents, keeping: request.keptFare).contains { decision in
                 guard outcome.reason == "group" else { return decision.allows(outcome, before.rules) }
                 if case .booked = decision { return outcome.status == .rejected && outcome.amounts == nil }

@@ -9,11 +9,15 @@ struct PhaseChecker {
     /// The oracle's state with the commands that have been checked so far.
     var after: Oracle
     private(set) var differences: [Difference] = []
+    /// The phase's checkouts by id.
+    let checkouts: [String: Checkout]
 
     /// The fares that each destination may have had. A nil element means that the destination may have been unknown.
     var fares: [String: Set<Fare?>] = [:]
     /// The schedules that each flight may have had. A nil element means that the flight may have been unknown.
     var schedules: [String: Set<ScheduledFlight?>] = [:]
+    /// The result of ``destinationsWithFlights()``.
+    private(set) var flownTo: [String: Bool] = [:]
     /// For each request id, the number of other requests in its group that want a seat on the same flight.
     var companionsOnFlight: [String: Int] = [:]
     /// For each flight that is cancelled in this phase, the flights to which its passengers move while seats are free.
@@ -23,6 +27,7 @@ struct PhaseChecker {
         self.phase = phase
         before = oracle
         after = oracle
+        checkouts = Dictionary(phase.checkouts.map { ($0.id, $0) }) { $1 }
     }
 
     /// Checks destinations and flights first, because bookings depend on them. Seats are checked after the bookings
@@ -37,8 +42,8 @@ struct PhaseChecker {
         var corrections: [(String, IssuedCommand)] = []
         for issued in phase.issued + phase.chains.compactMap(\.issuedRequest) {
             switch issued.command {
-            case .set(let change): destinations.add(change, issued, to: change.destination)
-            case .schedule(let change): flights.add(change, issued, to: change.flight)
+            case .set(let change): destinations.add(change, issued.asFirstCopy, to: change.destination)
+            case .schedule(let change): flights.add(change, issued.asFirstCopy, to: change.flight)
             case .request(let request): requests.add(request, issued, to: request.id)
             case .record(let record): records.add(record, issued, to: record.request.id)
             case .group(let group): groups.add(group, issued, to: group.id)
@@ -55,6 +60,7 @@ struct PhaseChecker {
         }
         for (destination, changes) in destinations.all { checkDestinationChanges(changes, of: destination) }
         for (flight, changes) in flights.all { checkFlightChanges(changes, of: flight) }
+        flownTo = destinationsWithFlights()
         for (id, copies) in requests.all { checkRequests(copies, of: id) }
         for (id, copies) in records.all { checkRecords(copies, of: id) }
         for (id, copies) in groups.all { checkGroup(copies, of: id) }
@@ -100,6 +106,15 @@ struct PhaseChecker {
     /// The schedules that a flight may have had during this phase.
     func schedulesInForce(_ flight: String) -> Set<ScheduledFlight?> {
         schedules[flight] ?? [before.flights[flight]]
+    }
+}
+
+extension IssuedCommand {
+    /// The command with the reply to its first copy, if its reply says that an earlier copy has taken effect.
+    fileprivate var asFirstCopy: IssuedCommand {
+        var issued = self
+        if reply == .repeated { issued.reply = .done }
+        return issued
     }
 }
 

@@ -12,11 +12,15 @@ package struct Rules: Sendable {
     package let infantsBelow = 12
     /// The points for a customer's first confirmed booking. A cancellation doesn't take them back.
     package let firstBookingPoints = 500
-    /// `REQUIRE_FLIGHT`: a request without `flight_id` is invalid.
-    package let requiresFlight: Bool
+    /// `REQUIRE_FLIGHT`: whether a request without `flight_id` is invalid. If nil, it is invalid if its destination has
+    /// a flight.
+    package let requiresFlight: Bool?
+    /// Whether replicas or bindings of release 1.4 may be in use. Where the rules of the two releases differ, both
+    /// results are then allowed.
+    package var isUpgrading = false
 
     /// - Parameter currency: `CURRENCY`, which determines the default amounts.
-    package init(requiresFlight: Bool = false, currency: String = "COP") {
+    package init(requiresFlight: Bool? = nil, currency: String = "COP") {
         self.requiresFlight = requiresFlight
         pointAmount = currency == "COP" ? 1_000_000 : 100
         candyCost = currency == "COP" ? 50_000 : 10

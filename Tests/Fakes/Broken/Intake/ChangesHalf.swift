@@ -9,11 +9,10 @@ struct TripChangeCommand: BookingCommand {
 
     var accessSet: AccessSet { message.change.accessSet(on: message.requestIDs) }
 
-    var edits: [BookingEdit] { message.edits(in: delivery) }
+    var edits: [Edit] { message.edits(in: delivery) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         let half = Array(bookings.prefix((bookings.count + 1) / 2))
-        return try work.decide(
-            message.change, on: half, by: received.publisher, ignoring: received.ignored, move: .rebook)
+        return try work.decide(message.change, on: half, by: received.publisher, move: .rebook)
     }
 }

@@ -11,6 +11,8 @@ package struct TripMaker: Sendable {
     /// Whether commands may follow the request or group without waiting for its reply. This is unsafe in runs with
     /// faults, where such commands could arrive long before a request that has to be sent again.
     package var followsRequests = false
+    /// Whether the commands must have the same effect in release 1.4.
+    package var isUpgrading = false
     private var random: SeededGenerator
     private let prefix: String
     private let destination: String
@@ -28,6 +30,7 @@ package struct TripMaker: Sendable {
         serial += 1
         let trip = Trip("\(prefix)-t\(serial)", at: Self.fare, isNamed: random.happens(50))
         var script = TripScript(trip, to: destination, email: email, holdSeconds: holdSeconds, seed: random.next())
+        script.statesAllValues = isUpgrading
         script.book(passengers: random.one(of: [1, 2, 2, 3, 3]) ?? 1, hasReturn: random.happens(50))
         if !followsRequests || random.happens(50) { script.endRound() }
         for _ in 0..<random.number(3...8) {

@@ -13,6 +13,8 @@ struct TripScript {
     private let destination: String
     private let email: String
     private let holdSeconds: Int?
+    /// Whether replacements state their pet and promotion, which release 1.4 does not take from the replaced booking.
+    var statesAllValues = false
     private var serial = 0
     private var requests = 0
     private var isRoundOpen = false
@@ -112,7 +114,12 @@ struct TripScript {
             confirmed(where: { $0.flight == flight }).isEmpty, random.happens(50)
         else { return add(.trip(.exchange(requests))) }
         let hold = "\(trip.id).h\(serial)"
-        for index in requests.indices { requests[index].fields["hold_id"] = .text(hold) }
+        for (index, request) in requests.enumerated() {
+            requests[index].fields["hold_id"] = .text(hold)
+            // Without an expected total, the request would be invalid if the hold is refused.
+            requests[index].fields["expected_total"] =
+                request.fields["expected_total"] ?? .integer(state.amounts(of: request).total)
+        }
         add(.trip(.hold(hold, flight: flight, seats: seats, seconds: holdSeconds)))
         add(.trip(.exchange(requests)))
         add(.trip(.release(hold)))
@@ -133,6 +140,13 @@ struct TripScript {
         ids.map { id in
             var request = request(name: state.view.members[id]?.details.name ?? "", on: flight)
             request.fields["replaces"] = .text(id)
+            for name in ["has_pet", "has_promotion"] {
+                if statesAllValues {
+                    request.fields[name] = .flag(request.fields[name] == .flag(true))
+                } else if random.happens(40) {
+                    request.fields[name] = nil
+                }
+            }
             return request
         }
     }

@@ -27,16 +27,19 @@ final class CheckoutLoad: Sendable {
     var checkouts: [Checkout] { finished.withLock { $0 } }
 
     /// Starts rushes until the main load is complete, and waits for their customers.
-    /// - Parameter rate: the commands per second of the main load.
-    func run(rate: Int, holdSeconds: Int) async throws {
+    func run(_ setup: Verdict.Setup, holdSeconds: Int) async throws {
         var maker = maker
         maker.holdSeconds = holdSeconds
         try await withThrowingDiscardingTaskGroup { group in
             var due = ContinuousClock.now
             while !load.isComplete, let rush = maker.next() {
-                for customer in rush.customers { group.addTask { try await self.serve(customer) } }
+                for var customer in rush.customers {
+                    // Release 1.4 lets a passenger use a hold twice.
+                    if setup.isUpgrading { customer.steps.removeAll { $0 == .bookAgain } }
+                    group.addTask { [customer] in try await self.serve(customer) }
+                }
                 group.addTask { try await self.changeFares(rush.fareChanges) }
-                due += .seconds(RushMaker.commandsPerRush) / rate
+                due += .seconds(RushMaker.commandsPerRush) / setup.rate
                 while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
                 try Task.checkCancellation()
             }
@@ -52,6 +55,7 @@ final class CheckoutLoad: Sendable {
 
     private func serve(_ customer: Rush.Customer) async throws {
         var checkout = Checkout(id: customer.id)
+        var reply: Reply?
         for step in customer.steps {
             let begins = now
             switch step {
@@ -67,8 +71,14 @@ final class CheckoutLoad: Sendable {
             case .book(let party, let expectation):
                 if case .refused? = checkout.hold?.reply { continue }
                 let requests = Self.requests(for: party, expectation, in: checkout)
-                try await book(requests, id: customer.id)
+                reply = try await book(requests, id: customer.id)
                 checkout.purchase = .init(requests, period: begins...now)
+            case .bookAgain:
+                guard var request = checkout.purchase?.requests.first else { continue }
+                if case .outcome(let outcome)? = reply, outcome.status == .rejected { continue }
+                request.id = "\(customer.id).again"
+                checkout.repetition = request.id
+                _ = try await book([request], id: request.id)
             case .release:
                 // The reply is ignored, because the checker detects a release that had no effect.
                 _ = try await ask(RoutingKey.seatsRelease, JSON.encode(SeatRelease(holdID: customer.id)), customer)
@@ -110,12 +120,12 @@ final class CheckoutLoad: Sendable {
 
     /// Sends the requests, and returns when their seats and prices are decided. The reply `pending` is sufficient for
     /// that.
-    private func book(_ requests: [SentRequest], id: String) async throws {
+    private func book(_ requests: [SentRequest], id: String) async throws -> Reply {
         let planned =
             requests.count == 1
             ? PlannedCommand(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
             : PlannedCommand(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
-        _ = try await untilReply(to: "\(planned.kind.rawValue) of \(id)") { await send(planned).reply }
+        return try await untilReply(to: "\(planned.kind.rawValue) of \(id)") { await send(planned).reply }
     }
 
     private func ask(_ key: String, _ body: [UInt8], _ customer: Rush.Customer) async throws -> [UInt8] {

@@ -11,6 +11,8 @@ struct Rush: Sendable, Hashable {
             case hold(copies: Int)
             /// Books some passengers, unless the hold was refused.
             case book([SentRequest], Expectation)
+            /// Sends the only request of an accepted purchase again, with a new id.
+            case bookAgain
             case release
         }
 
@@ -108,14 +110,14 @@ struct RushMaker: Sendable {
         switch random.number(0...99) {
         case 0..<40: customer.steps += [.book(party, .heldPrice)]
         case 40..<47: customer.steps += [.book(party, .anyPrice)]
-        case 47..<55: customer.steps += [.book([party[0]], .heldPrice), .release]
+        case 47..<55: customer.steps += [.book([party[0]], .heldPrice), .bookAgain, .release]
         case 55..<63: customer.steps += [.book(party, .wrongPrice), .release]
         case 63..<73: customer.steps += [.release]
-        case 73..<78: customer.steps += [.release, .book(party, .heldPrice)]
+        case 73..<78: customer.steps += [.release, .book(party, random.happens(50) ? .heldPrice : .anyPrice)]
         case 78..<90:
             // The payment ends shortly before or after the hold expires.
             customer.seconds = 1
-            customer.steps += [.wait(milliseconds: 500), .book(party, .heldPrice)]
+            customer.steps += [.wait(milliseconds: 500), .book(party, random.happens(50) ? .heldPrice : .anyPrice)]
         default:
             // The customer abandons the hold.
             customer.seconds = 1

@@ -6,13 +6,21 @@ import CarameloModel
 
 /// Detects the settings of an existing installation from its replies, because no query returns them.
 extension Session {
-    /// Sends an expired request without a flight. With `REQUIRE_FLIGHT=1`, the reason of its rejection is
-    /// `invalid_request` instead of `expired`. The request is part of the load, and its destination must exist.
-    func detectRequiredFlight() async throws -> Bool {
-        let id = "\(generator.prefix)-no-flight"
+    /// Returns the value of `REQUIRE_FLIGHT`; nil if it is not set. The run's destinations and flights must exist.
+    func detectRequiredFlight() async throws -> Bool? {
+        if try await requiresFlight(to: generator.destinationWithoutFlights, id: "no-flights") { return true }
+        // Release 1.4 answers as with `REQUIRE_FLIGHT=0`, and the rules of an upgrade allow both results.
+        if setup.isUpgrading { return nil }
+        return try await requiresFlight(to: generator.destinations[0], id: "no-flight") ? nil : false
+    }
+
+    /// Sends an expired request without a flight, as a part of the load. If a flight is required, the reason of its
+    /// rejection is `invalid_request` instead of `expired`.
+    private func requiresFlight(to destination: String, id name: String) async throws -> Bool {
+        let id = "\(generator.prefix)-\(name)"
         let fields: [String: Value] = [
             "passenger_name": .text("Ana"), "passenger_age": .integer(30), "email": .text(generator.address(1)),
-            "destination": .text(generator.destinations[0]), "expires_at": .text("2020-01-01T00:00:00Z"),
+            "destination": .text(destination), "expires_at": .text("2020-01-01T00:00:00Z"),
         ]
         let request = SentRequest(id: id, fields: fields)
         await load.perform(PlannedCommand(id: id, kind: .request, command: .request(request), wantsReply: true))

@@ -51,10 +51,9 @@ struct Gaps: Sendable {
         let outcomes = ["booking.confirmed", "booking.rejected", "booking.cancelled"]
         let catalog = ["destination.set", "flight.schedule"]
         let trips = ["trip.change", "trip.cancel", "trip.exchange"]
-        let aftersales = ["booking.change", "booking.comment", "flight.cancel"] + trips
-        let publishingCommands = [
-            "booking.cancel", "booking.group_cancel", "booking.change", "flight.schedule", "flight.cancel",
-        ]
+        let cancellations = ["booking.cancel", "booking.group_cancel", "flight.cancel"]
+        let aftersales = ["booking.change", "booking.comment"] + cancellations + trips
+        let publishingCommands = cancellations + ["booking.change", "flight.schedule"]
         let publishing = [
             "booking-intake.requests": ["booking.request"],
             "booking-intake.groups": ["booking.group"],
@@ -67,7 +66,6 @@ struct Gaps: Sendable {
         ]
         let notPublishing = [
             "booking-intake.changes": catalog, "booking-intake.aftersales": aftersales,
-            "booking-intake.requests": ["booking.cancel"], "booking-intake.groups": ["booking.group_cancel"],
             "booking-intake.queries": [
                 "query.booking", "query.destination", "query.destinations", "query.flight", "query.customer",
             ],

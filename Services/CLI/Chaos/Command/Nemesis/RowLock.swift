@@ -100,9 +100,10 @@ struct RowLock: Sendable {
     /// - Parameter flight: an index into the generator's roomy flights.
     private func request(_ name: String, onFlight flight: Int? = nil, by email: String? = nil) -> PlannedCommand {
         let flight = flight ?? (session.setup.requiresFlight ? 2 : nil)
+        let destination = flight.map { generator.destinations[$0] } ?? generator.destinationWithoutFlights
         var fields: [String: Value] = [
             "passenger_name": .text("Ana"), "passenger_age": .integer(30),
-            "email": .text(email ?? generator.address(2)), "destination": .text(generator.destinations[flight ?? 0]),
+            "email": .text(email ?? generator.address(2)), "destination": .text(destination),
         ]
         fields["flight_id"] = flight.map { .text(generator.roomyFlights[$0]) }
         return PlannedCommand(

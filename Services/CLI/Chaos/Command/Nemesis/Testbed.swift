@@ -24,7 +24,7 @@ final class Testbed: Sendable {
     ///   - hasCluster: whether the broker has three nodes.
     ///   - hasStandby: whether PostgreSQL has a synchronous standby.
     ///   - usesOrdinaryLogin: whether the services log in to PostgreSQL as ``ordinaryLogin``.
-    ///   - requiresFlight: the value of `REQUIRE_FLIGHT`.
+    ///   - requiresFlight: whether to set `REQUIRE_FLIGHT=1`.
     init(
         name: String, replicas: Int, binaries: [String: String] = [:], routes: Set<Route>,
         hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false,
@@ -38,7 +38,7 @@ final class Testbed: Sendable {
             cluster = nodes
             try FileManager.default.createDirectory(
                 atPath: Self.crashPoints(privateServers), withIntermediateDirectories: true)
-            let settings = ["LOG_LEVEL": "info", "REQUIRE_FLIGHT": requiresFlight ? "1" : "0"]
+            let settings = ["LOG_LEVEL": "info", "REQUIRE_FLIGHT": requiresFlight ? "1" : ""]
             system = try await TestSystem(servers: nodes?.servers ?? privateServers.servers, environment: settings)
             let standbyPort = hasStandby ? try await privateServers.startStandby() : nil
             wiring = try Wiring(

@@ -14,6 +14,7 @@ struct TripLoad: Sendable {
     func run(beside load: Load, holdSeconds: Int) async throws {
         var maker = TripMaker(seed: setup.seed, prefix: generator.prefix, destination: generator.destinationOfTrips)
         maker.holdSeconds = setup.checkouts ? holdSeconds : nil
+        maker.isUpgrading = setup.isUpgrading
         maker.followsRequests = setup.isUndisturbed
         try await withThrowingDiscardingTaskGroup { group in
             var due = ContinuousClock.now

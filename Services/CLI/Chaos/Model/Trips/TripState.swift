@@ -11,6 +11,8 @@ package struct TripState: Sendable {
     private(set) var versions: [String: [Details]] = [:]
     /// The amounts of each accepted booking, by request id.
     package private(set) var paid: [String: Amounts] = [:]
+    /// The accepted requests by id, with the values that they have inherited.
+    private var accepted: [String: SentRequest] = [:]
     /// The message ids of the changes that have taken effect.
     private var applied: Set<String?> = []
     private let fare: Fare
@@ -27,13 +29,18 @@ package struct TripState: Sendable {
 
     /// The price of a request on its flight.
     package func amounts(of request: SentRequest) -> Amounts {
-        request.amounts(at: withFlight(request).flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
+        let request = continuing(request)
+        return request.amounts(at: request.flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
     }
 
-    /// Gives a replacement that names no flight the flight of the booking that it replaces.
-    private func withFlight(_ request: SentRequest) -> SentRequest {
+    /// Gives a replacement the values that it omits from the booking that it replaces.
+    private func continuing(_ request: SentRequest) -> SentRequest {
         var request = request
         if request.flight == nil { request.fields["flight_id"] = formerFlight(of: request).map(Value.text) }
+        guard let former = request.replaces.flatMap({ accepted[$0] }) else { return request }
+        for name in ["has_pet", "has_promotion"] where request.fields[name, default: .null] == .null {
+            request.fields[name] = former.fields[name]
+        }
         return request
     }
 
@@ -61,7 +68,7 @@ package struct TripState: Sendable {
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             for id in ids { view.members[id]?.status = .cancelled }
         case .trip(.exchange(let sent)) where !sales.contains(where: { $0.map(\.id) == sent.map(\.id) }):
-            let requests = sent.map(withFlight)
+            let requests = sent.map(continuing)
             var codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
             for request in requests where request.keptFare != nil {
                 if request.flight != formerFlight(of: request) || request.fields["hold_id"] != nil {
@@ -71,7 +78,7 @@ package struct TripState: Sendable {
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             sell(requests)
         // The limit on holds is a setting, so a refusal is allowed. The exchange has the same result without its hold,
-        // because no other booking competes for the seats.
+        // because it has an expected total, and no other booking competes for the seats.
         case .trip(.hold): return [.done, .refused("too_many_holds")]
         default: break
         }
@@ -97,6 +104,7 @@ package struct TripState: Sendable {
                 flight: request.flight)
             view.members[request.id] = .init(.confirmed, details, replaces: request.replaces)
             versions[request.id] = [details]
+            accepted[request.id] = request
             paid[request.id] = amounts(of: request)
             guard let old = request.replaces else { continue }
             view.members[old]?.status = .cancelled
