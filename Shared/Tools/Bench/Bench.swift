@@ -197,7 +197,7 @@ struct Bench: LongRun {
         let load = (searches > 0 ? "\(NumberFormat.count(searches)) searches and " : "") + "\(requests) requests"
         Output.error.line(
             """
-            This sends \(load) to \(withoutCredentials(url)). It creates three destinations and \(flights) flights, \
+            This sends \(load) to \(withoutCredentials(url)). It creates six destinations and \(flights) flights, \
             makes bookings, and cancels all flights and bookings at the end. The destinations, 2,000 customers, \
             and the cancelled flights and bookings stay in the database, and every consumer receives \
             the events of each booking. Add --yes to start.

@@ -9,7 +9,12 @@ struct NumberedRequests: Sendable {
     let prefix: String
 
     /// The run's own destinations, so that the report shows its bookings separately.
-    var destinations: [String] { ["San Andrés", "Cartagena", "Bogotá"].map { "\($0) (\(prefix))" } }
+    var destinations: [String] { destinationsWithoutFlights + destinationsWithFlights }
+    var destinationsWithFlights: [String] { ["Medellín", "Leticia", "Pasto"].map { "\($0) (\(prefix))" } }
+    /// Only these destinations can be booked without a flight.
+    private var destinationsWithoutFlights: [String] {
+        ["San Andrés", "Cartagena", "Bogotá"].map { "\($0) (\(prefix))" }
+    }
 
     func id(_ number: Int) -> String { "\(prefix)-\(number)" }
 
@@ -22,7 +27,7 @@ struct NumberedRequests: Sendable {
         request.name = "Pasajero \(number)"
         request.age = random.number(1...80)
         request.email = "p\(random.number(1...2_000)).\(prefix)@example.com"
-        request.destination = destinations[random.number(0...2)]
+        request.destination = destinationsWithoutFlights[random.number(0...2)]
         request.hasPet = random.happens(15)
         request.hasPromotion = random.happens(30)
         return request

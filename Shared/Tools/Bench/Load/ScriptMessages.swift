@@ -31,7 +31,8 @@ struct ScriptMessages: Sendable {
     }
 
     private func flight(_ index: Int) -> (id: String, destination: String) {
-        ("\(requests.prefix)-f\(script.first).\(index)", requests.destinations[index % requests.destinations.count])
+        let destinations = requests.destinationsWithFlights
+        return ("\(requests.prefix)-f\(script.first).\(index)", destinations[index % destinations.count])
     }
 
     /// - Parameters:

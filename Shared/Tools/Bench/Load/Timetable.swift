@@ -10,7 +10,7 @@ struct Timetable: Sendable {
     static let size = days * flightsPerDay
 
     private static let days = 60
-    /// One route for each destination of ``NumberedRequests``.
+    /// One route for each of ``NumberedRequests/destinationsWithFlights``.
     private static let routes = 3
     /// The departures in minutes after midnight UTC. They are on the same date in all zones from UTC-10 to UTC+13.
     private static let departures = [10 * 60 + 15, 10 * 60 + 45]
