@@ -10,7 +10,9 @@ from PublishedContract.contract import CONTRACT
 
 from .listener import Listener, to_bytes
 
-BOOKING = CONTRACT.files["examples/booking.request.minimal.json"]
+# No test may schedule a flight to this destination, so that it can be booked without one.
+WITHOUT_FLIGHTS = "Santa Marta"
+BOOKING = CONTRACT.files["examples/booking.request.minimal.json"] | {"destination": WITHOUT_FLIGHTS}
 
 
 class Client:
@@ -39,7 +41,7 @@ class Client:
     def assert_event(self, event: str, booking: dict) -> None:
         """The event of an outcome has the contents of the answer, except the fields that only answers have."""
         body = self.listener.wait(lambda: self.listener.outcomes.get(booking["event_id"]), event)
-        only_in_answers = ("phone", "change", "ignored")
+        only_in_answers = ("phone", "change")
         assert json.loads(body) == {field: value for field, value in booking.items() if field not in only_in_answers}
         assert booking["event"] == event
 
@@ -74,6 +76,11 @@ class Client:
         if isinstance(email, str) and re.fullmatch(r"\s*[\w.]{1,64}@[\w.]+\s*", email) and self.run_id not in email:
             fresh["email"] = re.sub(r"^\s*", rf"\g<0>{self.run_id}.", email)
         return fresh
+
+
+def bookable(request: dict) -> dict:
+    """Gives an example without a flight a destination that needs none, whatever other tests have scheduled."""
+    return request if request.get("flight_id") else request | {"destination": WITHOUT_FLIGHTS}
 
 
 def in_days(days: float) -> str:

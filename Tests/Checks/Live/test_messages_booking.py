@@ -4,16 +4,23 @@ import re
 
 from PublishedContract.contract import CONTRACT
 
-from .client import BOOKING, in_days
+from .client import BOOKING, bookable, in_days
 
 
 def test_examples(client):
     """Sends the examples of commands and queries in an order in which all succeed."""
+    # Some examples change a flight that is registered already, or cancel a booking that has flown.
+    client.schedule("CM211-2040-12-27", days=5000, seats=48, destination="Bogotá", base_fare=1, tax=1)
+    client.schedule("flown", days=1, seats=1)
+    flown = {"request_id": CONTRACT.files["examples/booking.cancel.flown.json"]["request_id"]}
+    client.assert_answer("booking.request", BOOKING | flown | {"destination": "Cali", "flight_id": "flown"}, status="confirmed")
+    client.schedule("flown", days=-1, seats=1, force=True)
+    client.assert_refused("booking.cancel", flown, "flight_departed")
     for name in ("destination.set", "flight.schedule", "seats.hold"):
         for body in CONTRACT.examples(name).values():
             client.assert_answer(name, body, ok=True)
     for body in CONTRACT.examples("booking.request").values():
-        answer = client.assert_answer("booking.request", body, status="confirmed")
+        answer = client.assert_answer("booking.request", bookable(body), status="confirmed")
         client.assert_event("booking.confirmed", answer)
     for body in CONTRACT.examples("seats.release").values():
         client.assert_answer("seats.release", body, ok=True)
@@ -24,7 +31,7 @@ def test_examples(client):
             assert answer and "ok" not in answer, path
     for body in CONTRACT.examples("booking.cancel").values():
         client.assert_answer("booking.cancel", body, ok=True)
-        answer = client.assert_answer("query.booking", body, status="cancelled")
+        answer = client.assert_answer("query.booking", {"request_id": body["request_id"]}, status="cancelled")
         client.assert_event("booking.cancelled", answer)
         client.assert_answer("booking.cancel", body, ok=True)
 
@@ -43,7 +50,8 @@ def test_records(client):
 
 def test_groups(client):
     """Books groups, cancels them, and provokes a refusal of each kind."""
-    for path, body in CONTRACT.examples("booking.group").items():
+    for path, example in CONTRACT.examples("booking.group").items():
+        body = example | {"requests": [bookable(request) for request in example["requests"]]}
         answer = client.ask("booking.group", body)
         statuses = [booking["status"] for booking in answer.get("bookings", [])]
         assert statuses == ["confirmed"] * len(body["requests"]), path

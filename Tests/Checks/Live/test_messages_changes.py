@@ -12,8 +12,11 @@ def test_life_of_a_booking(client):
     client.assert_answer("booking.request", {**BOOKING, **booking, "destination": "Cali", "flight_id": client.name("ending"),
                                              "email": f"{client.run_id}.moved@example.com"}, status="confirmed")
     client.assert_answer("booking.change", {**booking, "passenger_name": "Ana Ruiz"}, ok=True)
-    client.assert_answer("booking.change", {**booking, "passengerName": "Ana Ruiz Paz", "destination": "Cali", "seat": "9A"},
-                         ok=True, ignored=["seat"])
+    correction = {**booking, "passengerName": "Ana Ruiz Paz", "destination": "Cali", "revision": 2}
+    client.assert_invalid("booking.change", {**correction, "seat": "9A"}, "seat")
+    client.assert_answer("booking.change", correction, ok=True, ignored=None)
+    client.assert_answer("booking.change", {**booking, "passenger_name": "Ana", "language": "en", "revision": 1},
+                         ok=True, ignored=["passenger_name"])
     client.assert_refused("booking.change", {**booking, "flight_id": client.name("none")}, "unknown_flight")
     client.assert_answer("booking.comment", {**booking, "text": "Muy puntuales.", "rating": 5}, ok=True)
     end = {"flight_id": client.name("ending"), "move_to": client.name("other")}
@@ -34,7 +37,8 @@ def test_life_of_a_booking(client):
     client.schedule("departed", days=-1, seats=0)
     departed = {"flight_id": client.name("departed"), "dry_run": True}
     client.assert_refused("flight.cancel", departed, "flight_departed")
-    client.assert_answer("flight.cancel", {**departed, "force": True, "why": "fog"}, ok=True, ignored=["why"])
+    client.assert_answer("flight.cancel", {**departed, "force": True}, ok=True)
+    client.assert_invalid("flight.cancel", {**departed, "force": True, "why": "fog"}, "why")
     client.assert_invalid("booking.change", booking, "passenger_name")
     client.assert_invalid("booking.comment", {**booking, "text": "", "rating": 6}, "text", "rating")
 

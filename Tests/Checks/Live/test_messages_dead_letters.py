@@ -10,8 +10,8 @@ from .client import BOOKING
 @pytest.mark.parametrize("key, body, reason, queue", [
     ("booking.request", b'{"request_id":"\xff"}', "not_utf8", "requests"),
     ("booking.request", [], "not_json_object", "requests"),
-    ("booking.cancel", {}, "no_request_id", "requests"),
-    ("destination.set", {"destination": "Cali"}, "invalid_request", "changes"),
+    ("booking.cancel", {}, "no_request_id", "aftersales"),
+    ("destination.set", {"destination": "Unregistered"}, "invalid_request", "changes"),
     ("flight.schedule", {}, "invalid_request", "changes")])
 def test_unusable_message_without_reply_to(client, key, body, reason, queue):
     client.assert_dead_letter(key, body, reason, f"booking-intake.{queue}")

@@ -4,7 +4,7 @@ import pytest
 
 from PublishedContract.contract import CONTRACT
 
-from .client import BOOKING, in_days
+from .client import BOOKING, bookable, in_days
 
 
 @pytest.mark.parametrize("path", CONTRACT.invalid_examples())
@@ -13,8 +13,8 @@ def test_invalid_example(client, path):
     if "dead_letter" in entry:
         client.assert_dead_letter("booking.request", entry["body"], entry["dead_letter"])
         return
-    answer = client.assert_answer("booking.request", {**entry["body"], "request_id": "invalid"},
-                                  status="rejected", reason="invalid_request")
+    body = entry["body"] if "destination" in entry["problems"] else bookable(entry["body"])
+    answer = client.assert_answer("booking.request", {**body, "request_id": "invalid"}, status="rejected", reason="invalid_request")
     assert [problem["field"] for problem in answer["problems"]] == entry["problems"]
     assert not set(entry["problems"]) & set(answer), "invalid fields are left out"
     client.assert_event("booking.rejected", answer)
@@ -23,6 +23,7 @@ def test_invalid_example(client, path):
 @pytest.mark.parametrize("reason, change", [
     ("expired", {"expires_at": in_days(-1)}),
     ("unknown_destination", {"destination": "Macondo"}),
+    ("invalid_request", {"destination": "Cali"}),
     ("unknown_flight", {"flight_id": "none"}),
     ("wrong_destination", {"flight_id": "full"}),
     ("flight_departed", {"destination": "Cali", "flight_id": "departed"}),
@@ -58,7 +59,9 @@ def test_destinations(client):
     client.assert_answer("destination.set", fare, ok=True)
     client.assert_answer("destination.set", {**fare, "revision": 1}, ok=True, superseded=True)
     client.assert_invalid("destination.set", {"destination": "", "base_fare": -1, "tax": 1.5, "revision": True},
-                          "destination", "base_fare", "tax", "pet_tax", "revision")
+                          "destination", "base_fare", "tax", "revision")
+    client.assert_invalid("destination.set", {**fare, "tax": 5}, "revision")
+    client.assert_invalid("destination.set", {"destination": client.name("New"), "base_fare": 1}, "tax", "pet_tax")
 
 
 def test_unknown_ids(client):

@@ -9,18 +9,16 @@ from .listener import PUBLISHER
 def test_examples_and_ledger(client):
     for day in ("01", "02", "07"):
         flight = {"flight_id": f"AV9301-2040-12-{day}", "destination": "San Andrés", "seats": 180, "base_fare": 32_000_000,
-                  "tax": 2_560_000, "departs_at": f"2040-12-{day}T14:30:00Z", "sale_ends_at": None}
+                  "tax": 2_560_000, "departs_at": f"2040-12-{day}T14:30:00Z"}
         client.assert_answer("flight.schedule", flight, ok=True)
     ids = [f"order-4713-{number}" for number in (1, 2, 3)]
-    requests = [{**BOOKING, "request_id": one, "destination": "San Andrés"} for one in ids]
+    requests = [{**BOOKING, "request_id": one, "destination": "San Andrés", "flight_id": "AV9301-2040-12-01"} for one in ids]
     client.ask("booking.group", {"group_id": "order-4713", "requests": requests})
     for body in CONTRACT.examples("trip.change").values():
         client.assert_answer(f"trip.change.{PUBLISHER}", body, ok=True)
     for path, body in CONTRACT.examples("trip.exchange").items():
         answer = client.ask("trip.exchange", body)
         assert [line["status"] for line in answer.get("bookings", [])] == ["confirmed"], path
-        # The example's hold does not exist, which only the first reply says.
-        assert answer.pop("ignored", []) == (["requests[0].hold_id"] if "hold_id" in body["requests"][0] else [])
         assert client.ask("trip.exchange", body) == answer, path
         old = client.assert_answer("query.booking", {"request_id": body["requests"][0]["replaces"]}, reason="exchanged")
         client.assert_event("booking.cancelled", old)

@@ -10,7 +10,7 @@ SERVICE = "dead-letter"
 QUEUE = "booking-intake.requests"
 # Letters of each kind.
 PASSING, BROKEN, USELESS = 300, 5, 195
-REQUEST = {"passenger_name": "Ana Gómez", "passenger_age": 9, "email": "ana@example.com", "destination": "Cartagena", "has_pet": False}
+REQUEST = {"passenger_name": "Ana Gómez", "passenger_age": 9, "email": "ana@example.com", "destination": "Santa Marta", "has_pet": False}
 DIFF = "[...document.querySelectorAll('.diff del, .diff ins')].map(e => e.innerText.trim())"
 CORRECTION = ['-   "passenger_age": "nine",', '+   "passenger_age": 9,']
 
