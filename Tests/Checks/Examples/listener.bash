@@ -17,7 +17,7 @@ check_listener() {
     deliver_event cancelled cancelled "$id.2"
     deliver_event changed confirmed "$id.2" 2
     # A real change comes last, by the binding that helm/publishers has made.
-    bookings change "$2" --name "Eva O'Neill" --publisher "$publisher" --timeout "$HANG" >/dev/null </dev/null
+    bookings change "$2" --name "Eva O'Neill" --yes --publisher "$publisher" --timeout "$HANG" >/dev/null </dev/null
     expect_lines "$1: survives unknown messages, and hears of a change" 1 "^changed $2\\b"
     expect_order "$1: stores a change" "$2" "confirmed|Eva O'Neill"
     expect_order "$1: keeps the latest change" "$id.1" "confirmed|changed 2"

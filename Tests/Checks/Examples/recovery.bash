@@ -7,7 +7,7 @@ check_checkout_listener() {
     check_listener "$1, checkout" "$publisher.$order.1"
     # An event that could not be stored must stay in the queue.
     sql "ALTER TABLE orders ADD CONSTRAINT refuses CHECK (state <> 'cancelled')"
-    operator cancel "$publisher.$order.2" &>/dev/null
+    operator cancel "$publisher.$order.2" --yes &>/dev/null
     expect_lines "$1, checkout: the listener ends if it can't store an event" 1 'violates check constraint'
     stop_background
     sql "ALTER TABLE orders DROP CONSTRAINT refuses"

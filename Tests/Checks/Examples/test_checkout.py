@@ -45,7 +45,7 @@ def test_search_and_buy(stage):
     "before publish 1", "after publish 1", "before save 1", HELD, "after charge 1", PAID,
     "after publish 2", "before save 3", "after save 3"])
 def test_crash_at_each_step_of_a_sale(stage, point):
-    stage.prepare([{**ANA, "has_pet": True}, {**ANA, "has_promotion": True}], flights=2)
+    stage.prepare([{**ANA, "has_pet": True}, {**ANA, "passenger_name": "Luis", "has_promotion": True}], flights=2)
     stage.crash(point)
     stage.assert_recovery("booked", payment=(2 * (2 * PRICE + PET_TAX - 1000001), 0), taken=4)
 
