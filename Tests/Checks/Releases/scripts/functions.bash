@@ -10,7 +10,11 @@ dead-letter() { command dead-letter "$@" --timeout "$HANG" --wait "$HANG"; }
 
 # book ID OPTION...: requests a booking for an adult to Cali. Later options win.
 book() {
-    bookings request --json --id "$1" --name "Ana Gómez" --age 34 --email ana@example.com --destination Cali "${@:2}"
+    local options=(--age 34 --email ana@example.com)
+    # The command refuses a second name or destination.
+    [[ " $* " == *" --name "* ]] || options+=(--name "Ana Gómez")
+    [[ " $* " == *" --destination "* ]] || options+=(--destination Cali)
+    bookings request --json --id "$1" "${options[@]}" "${@:2}"
 }
 
 # book_flights ID FLIGHT FLIGHT: books an adult and a child on both flights, without naming a destination.
@@ -26,7 +30,7 @@ schedule() {
 
 # Like `schedule` and `book`, but to Leticia, so that Cali can be booked without a flight.
 flight() { schedule "$1" "$2" --destination Leticia "${@:3}"; }
-seat() { book "$1" --destination Leticia "${@:2}"; }
+seat() { if [[ " $* " == *" --destination "* ]]; then book "$@"; else book "$@" --destination Leticia; fi; }
 
 # publish OPTION... < BODY: publishes anything as a booking request.
 publish() {
