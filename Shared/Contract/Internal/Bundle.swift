@@ -103,7 +103,7 @@ package enum Bundle {
 }
 
 extension RoutingKey {
-    /// Returns `bundled.EVENT`, the routing key with which the services receive an event, in a ``Bundle`` or alone.
+    /// Returns `bundled.EVENT`, the routing key with which the services receive an event, in a bundle or alone.
     public static func bundled(_ event: String) -> String { bundledStart + event }
     /// Returns the event name in a routing key, by removing the prefix `bundled.` if the key has it.
     public static func event(_ key: String) -> String {
