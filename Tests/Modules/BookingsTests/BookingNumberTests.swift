@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloContract
 import Testing
 
 @testable import CarameloBookings
