@@ -14,11 +14,12 @@ struct BrowseTests {
     private func matches(of search: Int, in timetable: Timetable, utcOffset hours: Int = 0) -> [String] {
         let query = timetable.query(search)
         let flights = timetable.flights.filter { flight in
-            let day = Day(of: flight.departsAt, secondsFromGMT: hours * 3_600)
+            guard let departure = flight.departsAt else { return false }
+            let day = Day(of: departure, secondsFromGMT: hours * 3_600)
             return flight.origin == .set(query.origin ?? "") && flight.destination == query.destination
                 && query.days?.contains(day) == true
         }
-        return flights.sorted { $0.departsAt < $1.departsAt }.map(\.flightID)
+        return flights.sorted { $0.departsAt ?? .earliest < $1.departsAt ?? .earliest }.map(\.flightID)
     }
 
     private func reply(_ ids: [String]) -> [UInt8] {

@@ -20,7 +20,8 @@ struct SaleTests {
         let flights = messages.flights
         try #require(flights.count == 2)
         let (first, second) = (flights[0].flightID, flights[1].flightID)
-        #expect(flights[0].departsAt.advanced(bySeconds: 86_400) < flights[1].departsAt)
+        let departures = try flights.map { try #require($0.departsAt) }
+        #expect(departures[0].advanced(bySeconds: 86_400) < departures[1])
         var addresses: Set<String> = []
         for step in messages.script.steps {
             let hold = try SeatHold.read(messages.hold(for: step, replyQueue: "q").message.body)

@@ -10,7 +10,7 @@ import Foundation
 ///
 /// Flight F to Isla has one seat. Request a, for a child, gets that seat; b is rejected because the flight is full; c
 /// has no flight; d, for a child, is booked and cancelled; e is invalid; u was never confirmed by the broker. One
-/// message is unreadable.
+/// message is unreadable. The installation has `REQUIRE_FLIGHT=0`.
 struct SampleRun {
     var history = History()
     var observed = Observations()
@@ -72,9 +72,10 @@ struct SampleRun {
     var checked: Checker { checked() }
 
     func checked(afterDeletionOf deleted: Set<String> = []) -> Checker {
+        let oracle = Oracle(destinations: [:], rules: Rules(requiresFlight: false))
         var seen = SeenEvents(Self.translator)
         for message in published { seen.add(message) }
-        return Checker(history, seen, observed, after: Oracle(destinations: [:]), deleted: deleted)
+        return Checker(history, seen, observed, after: oracle, deleted: deleted)
     }
 
     // MARK: Sending

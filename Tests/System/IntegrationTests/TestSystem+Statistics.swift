@@ -28,6 +28,13 @@ extension TestSystem {
     /// Waits until exactly `count` bookings are no longer pending.
     func waitUntilSettled(_ count: Int) async throws {
         try await eventually("\(count) settled") { try await bookings("status <> 'pending'") == count }
+        // Cancellations have their own queue, and take effect after their requests.
+        try await eventually("the cancellations are executed") {
+            var raw = try RawChannel(amqpURL)
+            let waiting = try raw.counts(of: QueueName.aftersales)?.messages
+            raw.close()
+            return try await storedCommands() == 0 && waiting == 0
+        }
     }
 
     /// Computes the expected report from the bookings in PostgreSQL, following the contract's rules and the default

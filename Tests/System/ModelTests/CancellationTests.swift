@@ -44,11 +44,21 @@ struct CancellationTests {
         #expect(copy.check([(.cancel("a"), .done)]).map(\.problem) == ["was not cancelled"])
         #expect(copy.check([(.cancel("b"), .refused("not_found"))]).isEmpty)
         #expect(copy.check([(.cancel("b"), .done)]).count == 1)
-        let invalid = Sample.request("c", ["passenger_age": .null])
+        let invalid = Sample.request("c", ["passenger_age": .null, "flight_id": .text("F")])
         let outcome = Sample.rejected(invalid, "invalid_request", problems: ["passenger_age"])
         #expect(copy.check([(.request(invalid), nil)], ["c": outcome]).isEmpty)
         #expect(copy.check([(.cancel("c"), .refused("not_confirmed"))]).isEmpty)
         #expect(copy.check([(.cancel("c"), .done)]).count == 1)
+    }
+
+    @Test("is refused after the departure")
+    func flown() throws {
+        var oracle = try booked()
+        let left = FlightChange("F", to: "Cartagena", departs: "2020-01-01T00:00:00Z", seats: 1, force: true)
+        #expect(oracle.check([(.schedule(left), .done)]).isEmpty)
+        var copy = oracle
+        #expect(copy.check([(.cancel("a"), nil)], ["a": Sample.confirmed(request).cancelled]).count == 1)
+        #expect(oracle.check([(.cancel("a"), .refused("flight_departed"))]).isEmpty)
     }
 
     @Test("has the corrected name")

@@ -21,7 +21,7 @@ struct ChainTests {
 
     /// Checks a chain, given its booking's `booking.changed` events. The last event has the booking's final state.
     private func check(
-        _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false
+        _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false, isUpgrading: Bool = false
     ) -> (kinds: [Difference.Kind], oracle: Oracle) {
         let confirmed = Sample.confirmed(request)
         let outcomes = Outcomes(decided: confirmed, cancelled: isCancelled ? confirmed.cancelled : nil)
@@ -31,7 +31,9 @@ struct ChainTests {
         var phase = Phase(outcomes: ["a": outcomes])
         phase.chains = [sent]
         phase.traces = ["a": trace]
-        var oracle = Oracle()
+        var rules = Rules()
+        rules.isUpgrading = isUpgrading
+        var oracle = Oracle(rules: rules)
         let kinds = oracle.check(phase).map(\.kind)
         return (kinds, oracle)
     }
@@ -57,9 +59,9 @@ struct ChainTests {
     func revisions() {
         let commands: [Command] = [
             .correct("a", name: "A", revision: 2), .change(SentChange("a", named("B", email: "b@b"), revision: 1)),
-            .correct("a", name: "C", revision: 2),
+            .correct("a", name: "C", revision: 2), .correct("a", name: "A", revision: 2),
         ]
-        let sent = chain(commands, replies: [.done, .done, .superseded])
+        let sent = chain(commands, replies: [.done, .done, .refused("invalid_request"), .superseded])
         #expect(check(sent, [named("A"), named("A", email: "b@b")]).kinds == [])
         #expect(check(sent, [named("A")]).kinds == [.lost])
     }
@@ -75,15 +77,18 @@ struct ChainTests {
         #expect(check(sent, [named("A"), named("B")]).kinds == [.unexpected])
     }
 
-    @Test("only a cancellation without a publisher name may overtake a change", arguments: [false, true])
-    func passing(isNamed: Bool) {
+    @Test(
+        "a cancellation may overtake a change only without a publisher name, and during the upgrade",
+        arguments: [false, true], [false, true])
+    func passing(isNamed: Bool, isUpgrading: Bool) {
         let change = Command.correct("a", name: "A")
         let sent = chain([change, .cancel("a")], isNamed: isNamed)
-        let inOrder = check(sent, [named("A")], isCancelled: true)
+        let inOrder = check(sent, [named("A")], isCancelled: true, isUpgrading: isUpgrading)
         #expect(inOrder.kinds == [] && inOrder.oracle.deadLetters.isEmpty)
-        let passed = check(sent, [], isCancelled: true)
-        #expect(passed.kinds == (isNamed ? [.misordered] : []))
-        if !isNamed { #expect(passed.oracle.deadLetters == [change.body]) }
+        let passed = check(sent, [], isCancelled: true, isUpgrading: isUpgrading)
+        let mayPass = isUpgrading && !isNamed
+        #expect(passed.kinds == (mayPass ? [] : [.misordered]))
+        if mayPass { #expect(passed.oracle.deadLetters == [change.body]) }
         #expect(check(sent, [named("A")]).kinds == [.misordered])
     }
 
@@ -94,6 +99,17 @@ struct ChainTests {
         #expect(check(sent, ["A", "C", "B"].map { named($0) }).kinds == [])
         #expect(check(sent, ["B", "A", "C"].map { named($0) }).kinds == [.misordered])
         #expect(check(sent, ["A", "B", "C", "B"].map { named($0) }).kinds != [])
+    }
+
+    @Test("a repeated change of a fare undoes nothing", arguments: [1, 2])
+    func repeatedFare(stored: Int) {
+        let fares = (0...2).map { Fare(base: $0, tax: 0, petTax: 0) }
+        let links = [1, 2, 1].map { Chain.Link(.set(DestinationChange("X", fares[$0])), messageID: "m\($0)") }
+        var phase = Phase()
+        phase.chains = [SentChain(Chain("X", links))]
+        phase.traces["X", default: Trace()].fare = fares[stored]
+        var oracle = Oracle()
+        #expect(oracle.check(phase).isEmpty == (stored == 2))
     }
 
     @Test("the last fare stays, unless it has an older revision", arguments: [(nil, 2), (1, 1)] as [(Int?, Int)])

@@ -82,13 +82,29 @@ struct DecisionTests {
             ("email", .text(String(repeating: "x", count: 253) + "@y")), ("passenger_name", .text("")),
             ("passenger_name", .text(String(repeating: "ñ", count: 201))), ("passenger_name", .text("a\0b")),
             ("destination", .null), ("has_pet", .text("true")), ("has_promotion", .integer(1)),
-            ("expires_at", .text("2026-02-30T00:00:00Z")), ("flight_id", .text("")),
+            ("expires_at", .text("2026-02-30T00:00:00Z")), ("flight_id", .text("")), ("pet", .flag(true)),
         ])
     func invalid(field: String, value: Value) {
         var oracle = Oracle()
         let request = Sample.request("a", [field: value])
         let outcome = Sample.rejected(request, "invalid_request", problems: [field])
         #expect(oracle.check([(.request(request), nil)], ["a": outcome]).isEmpty)
+    }
+
+    @Test(
+        "a destination with a flight requires a flight, unless the setting says otherwise",
+        arguments: [nil, true, false] as [Bool?], [false, true])
+    func requiredFlight(setting: Bool?, hasFlight: Bool) {
+        var oracle = Oracle(rules: Rules(requiresFlight: setting))
+        if hasFlight { _ = oracle.check([(.schedule(departed), .done)]) }
+        let request = Sample.request("a")
+        for outcome in [
+            Sample.confirmed(request), Sample.rejected(request, "invalid_request", problems: ["flight_id"]),
+        ] {
+            var copy = oracle
+            let isAllowed = copy.check([(.request(request), nil)], ["a": outcome]).isEmpty
+            #expect(isAllowed == ((outcome.status == .rejected) == (setting ?? hasFlight)))
+        }
     }
 
     @Test("other spellings of a value are the same value")

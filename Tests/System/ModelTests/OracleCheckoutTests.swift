@@ -87,6 +87,26 @@ struct OracleCheckoutTests {
         #expect(findings([holder(0...1, free)]) == [.mispriced])
     }
 
+    @Test("a request with an ended hold never costs more than the hold")
+    func endedHold() {
+        let request = Sample.request("r", ["flight_id": .text("F"), "hold_id": .text("b")])
+        let late = [buyer(request, 4...5, as: holder(release: 2...3))]
+        #expect(findings(late, confirmed()).isEmpty)
+        #expect(findings(late, priceChanged(to: 26_750_000)).isEmpty)
+        #expect(findings(late, confirmed(at: Self.raised)) == [.unexpected])
+    }
+
+    @Test("a passenger cannot use a hold twice", arguments: [true, false])
+    func usedHold(isRejected: Bool) {
+        var oracle = scheduled()
+        let again = Sample.request("r", ["flight_id": .text("F"), "hold_id": .text("h")])
+        let outcome = isRejected ? Sample.rejected(again, "hold_used") : confirmed()
+        var phase = Phase([IssuedCommand(.request(again))], outcomes: ["r": Outcomes(decided: outcome)])
+        phase.checkouts = [holder()]
+        phase.checkouts[0].repetition = "r"
+        #expect(oracle.check(phase).isEmpty == isRejected)
+    }
+
     @Test("a released or expired hold blocks no seat")
     func blocked() {
         #expect(findings([holder(release: 2...3), buyer(plain, 4...5)], full) == [.blocked])

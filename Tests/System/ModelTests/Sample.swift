@@ -14,7 +14,7 @@ enum Sample {
     private static func outcome(_ request: SentRequest, _ status: Outcome.Status, without: [String] = []) -> Outcome {
         var outcome = Outcome(status)
         outcome.echo = ["has_pet": .flag(false), "has_promotion": .flag(false)].merging(request.fields) { $1 }
-        for field in without + ["flight_id", "expires_at"] { outcome.echo[field] = nil }
+        for field in without + ["flight_id", "expires_at", "hold_id"] { outcome.echo[field] = nil }
         outcome.day = "2026-11-21"
         return outcome
     }

@@ -80,7 +80,8 @@ struct SeatTests {
         let (commands, outcomes) = rush(2, confirmed: 2)
         _ = oracle.check(commands, outcomes)
         let cases: [(FlightChange, Reply)] = [
-            (Sample.flight(9, revision: 1), .superseded),
+            (Sample.flight(9, revision: 0), .superseded), (Sample.flight(3, revision: 1), .superseded),
+            (Sample.flight(9, revision: 1), .refused("invalid_request")),
             (Sample.flight(1, revision: 2), .refused("seats_below_taken")), (Sample.flight(2, revision: 2), .done),
             (Sample.flight(7), .done), (Sample.flight(-1), .refused("invalid_request")),
         ]

@@ -108,6 +108,15 @@ struct TripTests {
         #expect(check(trip, stored: trip.finalState.view).kinds == (isKept ? [] : [.unexpected]))
     }
 
+    @Test("a replacement keeps the pet unless it states otherwise", arguments: [nil, false] as [Bool?])
+    func keptPet(hasPet: Bool?) {
+        var trip = trip(.exchange([Sample.request("t.a", ["replaces": .text("t.0"), "has_pet": .flag(true)])]))
+        var request = Sample.request("t.b", ["replaces": .text("t.a")])
+        request.fields["has_pet"] = hasPet.map(Value.flag)
+        trip.rounds.append(.init([Chain.Link(.trip(.exchange([request])), messageID: "e", wantsReply: true)]))
+        #expect(trip.finalState.paid["t.b"]?.petTax == (hasPet == nil ? 4_000_000 : 0))
+    }
+
     @Test("the ledger has each sale and refund once, and equals the report")
     func ledger() throws {
         let trip = trip(.cancel(["t.1"]))

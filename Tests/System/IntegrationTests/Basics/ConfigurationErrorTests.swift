@@ -20,7 +20,7 @@ struct ConfigurationErrorTests {
             ("dead-letter", "HTTP_TRUSTED_PROXIES", "proxy.example.com"),
             ("candy-accounting", "CANDY_COST", "x"), ("stats", "REPORT_TIME_ZONE", "America/Macondo"),
             ("pricing", "TLS_CA_FILE", "/no/such/file"), ("stats", "TLS_CERT_FILE", "/no/such/file"),
-            ("booking-intake", "TLS_KEY_FILE", "/dev/null"), ("booking-intake", "PUBLISH_BOOKING_CHANGED", "no"),
+            ("booking-intake", "TLS_KEY_FILE", "/dev/null"), ("booking-intake", "PUBLISH_BOOKING_CHANGED", "0"),
             ("dead-letter", "HTTP_USER_HEADER", "X-Forwarded-User"),
         ])
     func settings(service: String, variable: String, value: String) async throws {

@@ -11,7 +11,7 @@ struct FlightStatusTests {
             let tomorrow = Timestamp.now.advanced(bySeconds: 86_400).description
             let past = "2020-01-01T15:00:00Z"
             for (id, time) in [("coming", tomorrow), ("ended", tomorrow), ("gone", past), ("never", past)] {
-                try await system.command("flight schedule \(id) --destination Cali --departs \(time) --seats 9")
+                try await system.command("flight schedule \(id) --destination Cali --departs \(time) --seats 9 --yes")
             }
             try await system.command("flight cancel ended --yes")
             try await system.command("flight cancel never --yes --force")

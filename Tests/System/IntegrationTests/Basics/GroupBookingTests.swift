@@ -58,7 +58,7 @@ struct GroupBookingTests {
             #expect(refused.bookings.map(\.reason) == [.group, .flightFull])
             #expect(try await seatsTaken("F1", system) == 3)
 
-            var invalid = family(2)
+            var invalid = family(2, flight: "F1")
             invalid[1].age = 131
             let rejected = try await book(group("g3", invalid), system)
             #expect(rejected.bookings.map(\.reason) == [.group, .invalidRequest])

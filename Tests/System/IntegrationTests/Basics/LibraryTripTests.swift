@@ -15,7 +15,7 @@ struct LibraryTripTests {
             for (flight, day, fare) in [("OUT", 1, 10_000_000), ("DEAR", 2, 15_000_005), ("BACK", 9, 10_000_000)] {
                 var schedule = FlightSchedule(
                     flightID: flight, destination: "Cali",
-                    departsAt: try #require(Timestamp("2100-01-0\(day)T10:00:00Z")), seats: seats)
+                    departsAt: Timestamp("2100-01-0\(day)T10:00:00Z"), seats: seats)
                 schedule.baseFare = .set(fare)
                 _ = try await system.client.ask(schedule, timeout: .hang).get()
             }
@@ -62,7 +62,7 @@ struct LibraryTripTests {
             let outbound = try await shop.trip(query, timeout: .hang).get().confirmed.filter { $0.flightID == "OUT" }
             let move = TripChange(requestIDs: outbound.map(\.requestID), flightID: "DEAR")
             let refusal = await #expect(throws: CommandReply.self) { try await shop.ask(move, timeout: .hang).get() }
-            #expect(refusal?.rawCode == RawCode.priceChanged)
+            #expect(refusal?.code == .priceChanged)
 
             let exchange = try await exchange(outbound, id: "x", by: shop)
             let exchanged = try await shop.exchange(exchange, timeout: .hang).get()
@@ -74,24 +74,24 @@ struct LibraryTripTests {
             #expect(kept.map(\.replaces) == ["OUT.Ana", "OUT.Luis"])
             #expect(kept.allSatisfy { $0.publisher == name && $0.email == "eva@example.com" && $0.phone != nil })
 
-            var cancellations: [String: String] = [:]
+            var cancellations: [String: BookingOutcome.Reason] = [:]
             var changes: Set<String> = []
             await #expect(throws: Done.self) {
                 try await shop.consumeOutcomes { event in
                     let booking = event.booking
-                    if booking.status == .cancelled { cancellations[booking.requestID] = booking.rawReason ?? "" }
-                    if event.change?.rawReason == RawReason.requested { changes.insert(booking.requestID) }
+                    if booking.status == .cancelled { cancellations[booking.requestID] = booking.reason ?? "" }
+                    if event.change?.reason == .requested { changes.insert(booking.requestID) }
                     if cancellations.count == 4, changes.count == 4 { throw Done() }
                 } unknown: {
                     Issue.record("unknown: \($0)")
                 }
             }
-            #expect(ids.map { cancellations[$0] } == [RawReason.exchanged, RawReason.exchanged, "", ""])
+            #expect(ids.map { cancellations[$0] } == [.exchanged, .exchanged, "", ""])
 
             let foreign = await #expect(throws: CommandReply.self) {
                 try await system.client.trip(query, of: "other", timeout: .hang).get()
             }
-            #expect(foreign?.rawCode == RawCode.notFound)
+            #expect(foreign?.code == .notFound)
             await shop.close()
         }
     }

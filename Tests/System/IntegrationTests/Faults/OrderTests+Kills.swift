@@ -60,12 +60,11 @@ extension OrderTests {
         try await CrashInjector.with { system, injector in
             let shop = try Shop(system, style)
             let ids = rounds.indices.map { "b\($0)" }
+            // These bookings have no flight, which is possible only while their destination has none.
+            for id in ids { for name in [id, "other-\(id)"] { try shop.request(name) } }
+            try await shop.wait("they are stored") { try await system.bookings() == 2 * ids.count }
             try await shop.expectDone(ids.map { try shop.schedule("full-\($0)", seats: 1) })
-            for id in ids {
-                try shop.request(id)
-                try shop.request("other-\(id)")
-                try shop.request("seated-\(id)", on: "full-\(id)")
-            }
+            for id in ids { try shop.request("seated-\(id)", on: "full-\(id)") }
             try await shop.wait("all are confirmed") {
                 try await system.bookings("status = 'confirmed'") == 3 * ids.count
             }

@@ -74,7 +74,7 @@ struct RefusingListenerTests {
             for number in 1...4 {
                 try shop.send("booking.change", "unreadable \(number)", .bare)
                 let erasure = try shop.send("customer.forget", #"{"email": "p\#(number)@example.com"}"#)
-                #expect(try await shop.answers(to: [erasure]).map(\.rawCode) == [nil])
+                #expect(try await shop.answers(to: [erasure]).map(\.code) == [nil])
             }
             try await shop.wait("four letters") {
                 let letters = try await system.deadLetters().filter { $0["queue"] as? String == QueueName.aftersales }

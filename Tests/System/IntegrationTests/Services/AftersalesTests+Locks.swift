@@ -29,9 +29,11 @@ extension AftersalesTests {
                 }
             }
             try await schedule("F1", seats: 9, system)
-            let body =
-                #"{"flight_id": "F1", "destination": "San Andrés", "departs_at": "2100-02-01T00:00:00Z", "seats": 9}"#
-            for (key, table) in [("flight.schedule", "bookings"), ("flight.cancel", "customers")] {
+            let commands = [
+                ("flight.schedule", #"{"flight_id": "F1", "departs_at": "2100-02-01T00:00:00Z"}"#, "bookings"),
+                ("flight.cancel", #"{"flight_id": "F1"}"#, "customers"),
+            ]
+            for (key, body, table) in commands {
                 let early = try await lockNewPassenger(in: table)
                 try await system.client.publish(.init(key, Array(body.utf8)), timeout: .hang)
                 try await waitsWithoutFlight(for: early)

@@ -31,11 +31,11 @@ struct ClerkPromptTests {
             #expect(try await system.command("flight show AV1").contains("2099-12-31 23:00"))
             try await system.onTerminal(past, typing: "y\n")
             #expect(try await system.command("flight show AV1").contains("departed at 2020-01-01 09:00"))
-            for (minute, option) in [(1, "--yes"), (2, "--json")] {
+            for (minute, option, status) in [(1, "--yes", Int32(0)), (2, "--json", 1)] {
                 let line = "flight schedule AV1 --departs 2020-01-01T09:0\(minute) \(option)"
-                #expect(try await !system.onTerminal(line, typing: "n\n").contains("[y/N]"))
+                #expect(try await !system.onTerminal(line, typing: "n\n", status: status).contains("[y/N]"))
             }
-            #expect(try await system.command(past).contains("Warning: The departure is in the past"))
+            #expect(try await system.command(past, status: 1).contains("Warning: The departure is in the past"))
 
             let future = "flight schedule AV1 --departs 2099-01-01T09:00"
             #expect(try await system.command(future, status: 1).contains("--force"))
@@ -63,7 +63,9 @@ struct ClerkPromptTests {
             try await system.command("destination set Cali --base-fare 210000")
             let cali = try await system.command("destination show Cali --json")
             #expect(cali.contains(#""base_fare":21000000,"tax":800000,"pet_tax":4000000"#), "\(cali)")
-            #expect(try await system.command("destination set Bogota \(amounts)").contains("Warning"))
+            #expect(try await system.command("destination set Bogota \(amounts)", status: 1).contains("Warning"))
+            try await system.command("destination show Bogota", status: 1)
+            try await system.command("destination set Bogota \(amounts) --yes")
             try await system.command("destination show Bogota")
         }
     }
@@ -80,8 +82,9 @@ struct ClerkPromptTests {
             let asked = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("Booking 1 of Pedro has the id pedro"), "\(asked)")
             #expect(asked.contains("Cancel booking 2 of Sara? [y/N]"), "\(asked)")
-            let changed = try await system.command("change 1 --name Sarah \(longTimeout)")
-            #expect(changed.contains("Warning") && changed.contains("Name: Sara → Sarah"), "\(changed)")
+            try await system.command("change 1 --name Sarah \(longTimeout)", status: 64)
+            let changed = try await system.command("change 1 --by request --name Sarah \(longTimeout)")
+            #expect(changed.contains("Name: Sara → Sarah"), "\(changed)")
             let cancelled = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "y\n")
             #expect(cancelled.contains("Booking 2 of Sarah is cancelled."), "\(cancelled)")
             try await system.command("status pedro")

@@ -77,22 +77,23 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("in a script, digits are not a booking number once any id is numeric", arguments: ["", " --with Bo,3"])
+    @Test(
+        "in a script, a command that acts needs --by for digits, whatever ids exist", arguments: ["", " --with Bo,3"])
     func numericIDs(companion: String) async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
             try await system.command("status 1")
             try await system.command("trip show 1 --json")
-            try await system.command("trip cancel 01", status: 2)
+            try await system.command("trip cancel 01", status: 64)
             try await system.command(
                 "request --name Li --age 30 --email li@example.com --flight OUT --id 9000" + companion)
             for line in [
-                "status 1", "trip cancel 1", "cancel 1 --timeout 2", "change 1 --email x@example.com --timeout 2",
+                "trip cancel 1", "cancel 1 --timeout 2", "change 1 --email x@example.com --timeout 2",
             ] {
-                #expect(try await system.command(line, status: 2).contains("--by number"), "\(line)")
+                #expect(try await system.command(line, status: 64).contains("--by number"), "\(line)")
             }
             #expect(try await system.bookings("status = 'confirmed' AND email = 'm@example.com'") == 2)
-            #expect(try await system.command("status 1 --by number").contains("Marta"))
+            #expect(try await system.command("status 1").contains("Marta"))
         }
     }
 
@@ -102,8 +103,8 @@ struct ClerkSaleTests {
             let values = "--destination Cali --seats 5 --departs 2099-12-09T10:00:00Z --json"
             let old = #"{"flight_id": "A", "origin": "Bogota", "destination": "Cali", "seats": 1, "#
             #expect(try await system.ask("flight.schedule", old + #""departs_at": "2099-01-01T00:00:00Z"}"#).ok)
-            #expect(try await system.command("flight schedule B --origin Bogota \(values)").contains("is kept"))
-            try await system.command("flight schedule C --origin Medellin \(values)")
+            #expect(try await system.command("flight schedule B --origin Bogota \(values) --yes").contains("is kept"))
+            try await system.command("flight schedule C --origin Medellin \(values) --yes")
             #expect(try await system.stored("SELECT count(*) FROM flights WHERE origin IN ('Bogota', 'Medellín')") == 3)
         }
     }
@@ -126,11 +127,11 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("every command accepts a booking number, except in a script with --json")
+    @Test("every command accepts a booking number, for which a script may need --by")
     func numbers() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
-            for line in ["status 2", "resend #2", "change 2 --phone 555", "comment 2 Good"] {
+            for line in ["status 2", "resend #2", "change 2 --by number --phone 555", "comment 2 Good --by number"] {
                 #expect(try await system.command("\(line) \(longTimeout)").contains("Eva"), "\(line)")
             }
             try await system.command("status 2 --json", status: 2)
@@ -140,7 +141,7 @@ struct ClerkSaleTests {
             }
             let asked = try await system.onTerminal("cancel 2 \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("Cancel booking 2 of Eva? [y/N]"), "\(asked)")
-            try await system.command("cancel 2")
+            try await system.command("cancel 2 --by number --yes")
             try await system.command("status f.2", status: 1)
             try await system.command("status f.1")
         }

@@ -64,10 +64,10 @@ struct CurrencyAndZoneCommandTests {
             let unused = try await output("destination set Tenerife \(amounts) --time-zone Atlantic/Canary")
             #expect(!unused.contains("Warning"))
 
-            let corrected = try await output("\(schedule) --origin tenerife")
+            let corrected = try await output("\(schedule) --origin tenerife --yes")
             #expect(corrected.contains("11:00 UTC+1 (Tenerife time)") && !corrected.contains("no time zone"))
             #expect(try await !output("\(schedule)Z --origin Porto").contains("Warning"))
-            let unknown = try await output("\(schedule) --arrives 2041-07-01T15:00 --json")
+            let unknown = try await output("\(schedule) --arrives 2041-07-01T15:00 --json --yes")
             #expect(unknown.contains("'Porto' has no time zone, so its times are read as Europe/Madrid"))
             #expect(unknown.contains("'Cali' has no time zone"))
 

@@ -51,7 +51,7 @@ struct FlightPageTests {
             let reply = try await AssistantTests().ask(system, "How much is a flight from Bogotá to San Andrés?")
             expect(reply.text, has: "99,000 pesos", "flight F1 from Bogotá")
 
-            try await schedule(system, "F1", #""base_fare": null"#)
+            try await schedule(system, "F1", #""remove": ["base_fare"]"#)
             #expect(try await system.ask("flight.cancel", #"{"flight_id": "F1"}"#).cancelled == 1)
             expect(
                 try await page(system, "/flights?id=F1"),

@@ -45,9 +45,9 @@ struct FullErasureTests {
             try await eventually("what waited is done") {
                 try await system.bookings("email = '\(address)' AND status = 'confirmed'") == 2
             }
-            let again = try await system.command("forget \(address)")
-            #expect(
-                again.contains("2 bookings were erased") && again.contains(/before the flight.*pending/), "\(again)")
+            #expect(try await system.command("forget \(address)", status: 1).contains("has an upcoming flight"))
+            let again = try await system.command("forget \(address) --yes")
+            #expect(again.contains("2 bookings were erased"), "\(again)")
             try await purge(letters, system)
             try await expectMails(at: accepting, system)
             try await expectNoTrace(system)
@@ -59,7 +59,11 @@ struct FullErasureTests {
         request.id = id
         request.email = email
         request.name = name
-        if id == "flying" || id == "pending" { request.more = #", "flight_id": "F1""# }
+        if id == "flying" || id == "pending" {
+            request.more = #", "flight_id": "F1""#
+        } else {
+            request.destination = "Cartagena"
+        }
         return request
     }
 
@@ -185,7 +189,7 @@ struct FullErasureTests {
         #expect(
             try await system.stored(
                 "WITH b AS (DELETE FROM bookings WHERE \(namesakes) RETURNING 1) SELECT count(*) FROM b") == 2)
-        #expect(try await system.stored("DELETE FROM customers WHERE email LIKE 'julia%' RETURNING points") == 534)
+        #expect(try await system.stored("DELETE FROM customers WHERE email LIKE 'julia%' RETURNING points") == 526)
         for fragment in personalData {
             #expect(try await tables(with: fragment, system) == 0, "\(fragment)")
             #expect(!(keys + values).lowercased().contains(fragment.lowercased()), "\(fragment)")

@@ -11,8 +11,7 @@ extension MailTests {
     func flightChanges() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        // Mails are sent even if `booking.changed` is not published to listeners.
-        let settings = environment(server).merging(["PUBLISH_BOOKING_CHANGED": "0"]) { $1 }
+        let settings = environment(server)
         try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: settings) { system in
             var events = try await system.client.events { _ in }.makeAsyncIterator()
             func mails(with words: String...) throws -> Int {
@@ -41,8 +40,8 @@ extension MailTests {
                     && mails(with: "1 de enero de 2100, 9:00", "2 de enero de 2100, 11:30") == 2
             }
             var received: Set<String?> = []
-            while !received.contains("booking.cancelled") { received.insert(await events.next()?.event) }
-            #expect(received == ["booking.confirmed", "booking.cancelled"])
+            while received.count < 3 { received.insert(await events.next()?.event) }
+            #expect(received == ["booking.confirmed", "booking.changed", "booking.cancelled"])
         }
     }
 }

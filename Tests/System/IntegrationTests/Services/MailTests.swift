@@ -81,7 +81,7 @@ struct MailTests {
                     guard case .answered(let history) = try await system.client.ask(HistoryQuery(requestID: id)) else {
                         return false
                     }
-                    return history.steps.last.map { "\($0.rawStep) \($0.mail ?? "")" } == step
+                    return history.steps.last.map { "\($0.step) \($0.mail ?? "")" } == step
                 }
             }
             try await expectLast("mail_failed confirmed")

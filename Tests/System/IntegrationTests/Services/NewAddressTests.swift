@@ -12,12 +12,12 @@ struct NewAddressTests {
             let typo = "--email ana@example,com"
             let shown = try await system.onTerminal("\(request) \(typo)", typing: "n\n", status: 1)
             #expect(shown.contains("undeliverable") && shown.contains("Nothing was sent"), "\(shown)")
-            #expect(try await system.command("\(request) \(typo)").contains("Warning"))
-            try await system.command("change r1 --name Anna \(typo)")
-            #expect(try await system.command("change r1 --email ana@example").contains("incomplete"))
+            #expect(try await system.command("\(request) \(typo) --yes").contains("Warning"))
+            try await system.command("change r1 --name Anna \(typo) --yes")
+            #expect(try await system.command("change r1 --email ana@example --yes").contains("incomplete"))
             #expect(try await !system.command("change r1 --email ana@example.com").contains("Warning"))
             for address in ["ana@example,com", "ana gil@example.com", "Ana <ana@example.com>", "ana@example..com"] {
-                let reply = try await system.command("change r1 --json --name Eva --email", address, status: 1)
+                let reply = try await system.command("change r1 --json --yes --name Eva --email", address, status: 1)
                 #expect(reply.contains("invalid_request"), "\(reply)")
             }
             #expect(try await !system.command("status r1").contains("Eva"))

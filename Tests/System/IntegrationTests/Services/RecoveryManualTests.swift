@@ -58,7 +58,7 @@ struct RecoveryManualTests {
                 ("flight.cancel", #"{"flight_id": "F2"}"#),
             ]
             try await send(lost, to: system)
-            try await system.command("forget c@example.com")
+            try await system.command("forget c@example.com --yes")
             let erasures = "2020-01-01T00:00:00Z b@example.com\n\(Timestamp.now) c@example.com\n"
             try erasures.write(toFile: shell.folder + "/erasures.txt", atomically: true, encoding: .utf8)
             try await log.expect(11)

@@ -28,7 +28,7 @@ struct ScheduleChangeCommandTests {
         }
     }
 
-    @Test("an implausible row causes a prompt on a terminal, and a warning in a script")
+    @Test("an implausible row causes a prompt on a terminal, and stops a script")
     func implausibleRow() async throws {
         try await withTrip { system, save in
             let path = try save("flight_id,destination,departs_at,seats,base_fare\nNEW,Cali,2099-12-01 10:00,9,450")
@@ -37,7 +37,8 @@ struct ScheduleChangeCommandTests {
             #expect(shown.contains("duplicate of 'OUT'") && shown.contains("$8,450.00"), "\(shown)")
             #expect(try await system.onTerminal(schedule, typing: "y\n").contains("1 new"))
             _ = try save("flight_id,base_fare\nNEW,460")
-            #expect(try await system.command(schedule, "--json").contains("Warning: line 2"))
+            #expect(try await system.command(schedule, "--json", status: 1).contains("Warning: line 2"))
+            try await system.command(schedule, "--force")
             #expect(try await system.command("destination set Cali --base-fare 400000").contains("their own fare"))
             #expect(try await system.command("flight show NEW").contains("$8,460.00"))
         }

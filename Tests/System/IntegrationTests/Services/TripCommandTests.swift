@@ -50,13 +50,14 @@ struct TripCommandTests {
             }
             try await system.command("trip show 99", status: 2)
             try await system.command("trip show family --publisher other", status: 2)
-            try await system.command("request --id 3 --name Sara --age 30 --email s@example.com --destination Cali")
+            try await system.command(
+                "request --id 3 --name Sara --age 30 --email s@example.com --destination Cartagena")
             #expect(
-                try await system.command("trip cancel 3", status: 64).contains("--by request for booking 5 of Sara"))
+                try await system.command("trip show 3", status: 64).contains("--by request for booking 5 of Sara"))
 
             try await system.command("trip change 3 --by number --email marta@example.com")
             #expect(try await Set(confirmed(\.email, in: system)) == ["marta@example.com"])
-            #expect(try await system.command("trip cancel 1", status: 2).contains("add --by number"))
+            #expect(try await system.command("trip cancel 1", status: 64).contains("add --by number"))
             try await system.command("trip change family --name Evita", status: 64)
             try await system.command("trip change family --passenger 2 --name Evita")
             #expect(try await confirmed(\.passengerName, in: system) == ["Marta", "Evita", "Marta", "Evita"])
@@ -70,19 +71,19 @@ struct TripCommandTests {
             let asked = try await system.onTerminal("trip move 1 --to DEAR \(longTimeout)", typing: "n\n", status: 1)
             #expect(asked.contains("costs $100,000.00 more") && asked.contains("[y/N]"), "\(asked)")
             try await system.command("flight schedule DEAR --seats 1")
-            #expect(try await system.command("trip move 1 --to DEAR", status: 1).contains("The flight is full"))
+            #expect(try await system.command("trip move a1 --to DEAR --yes", status: 1).contains("The flight is full"))
             #expect(try await confirmed(\.flightID, in: system) == ["OUT", "OUT", "BACK", "BACK"])
             #expect(try await system.onTerminal("trip move 1 --to AFTER", typing: "y\n").contains("out of order"))
-            try await system.command("trip move 1 --to OUT")
-            #expect(try await system.command("trip move 1 --leg AFTER --to OUT").contains("Nothing to do"))
+            try await system.command("trip move a1 --to OUT --yes")
+            #expect(try await system.command("trip move a1 --leg AFTER --to OUT").contains("Nothing to do"))
 
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
-            try await system.command("trip move 1 --passenger marta --to DEAR \(longTimeout)", status: 1)
-            try await system.command("trip move 1 --passenger marta --to DEAR --leg OUT")
-            try await system.command("trip cancel 1 --leg OUT \(longTimeout)", status: 1)
+            try await system.command("trip move a1 --passenger marta --to DEAR \(longTimeout)", status: 1)
+            try await system.command("trip move a1 --passenger marta --to DEAR --leg OUT --yes")
+            try await system.command("trip cancel a1 --leg OUT \(longTimeout)", status: 1)
             try await system.command("trip cancel 1 --dry-run")
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
-            for _ in 1...2 { try await system.command("trip cancel 1 \(longTimeout)") }
+            for _ in 1...2 { try await system.command("trip cancel 1 --by number \(longTimeout)") }
             #expect(try await confirmed(\.requestID, in: system) == ["a2"])
         }
     }
@@ -105,19 +106,20 @@ struct TripCommandTests {
             let successor = try #require(old.firstMatch(of: /Replaced by +(\S+)/)?.1)
             #expect(try await system.command("status \(successor)").contains(/Replaces +a2/))
 
-            try await system.command("trip exchange 1 --pet", status: 64)
-            #expect(try await system.command("trip exchange 1 --pet --passenger marta").contains("pays $100,000.00"))
+            try await system.command("trip exchange a1 --pet", status: 64)
+            #expect(try await system.command("trip exchange a1 --pet --passenger marta").contains("pays $100,000.00"))
             #expect(try await confirmed(\.hasPet, in: system) == [false, false, true, true])
         }
     }
 
-    @Test("a command for one booking warns if it splits a trip or cancels a flown leg, and prompts only on a terminal")
+    @Test("a command for one booking stops if it splits a trip or cancels a flown leg, and prompts on a terminal")
     func singleCommands() async throws {
         try await withFamily { system in
             let move = "change a1 --flight DEAR \(longTimeout)"
             let asked = try await system.onTerminal(move, typing: "n\n", status: 1)
             #expect(asked.contains("Eva (2)") && asked.contains("trip move 1 --leg OUT --to DEAR"), "\(asked)")
-            #expect(try await system.command(move).contains("Warning: Other bookings keep the flight OUT"))
+            #expect(try await system.command(move, status: 1).contains("Warning: Other bookings keep the flight OUT"))
+            try await system.command(move, "--yes")
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
             for line in ["cancel a2", "cancel family --group"] {
                 let shown = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)

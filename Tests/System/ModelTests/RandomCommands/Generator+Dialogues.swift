@@ -69,8 +69,8 @@ extension Generator {
         ])
     }
 
-    /// Lets a flight depart with a passenger, who can then no longer move. The flight can only be cancelled with
-    /// `force`.
+    /// Lets a flight depart with a passenger, who can then no longer move or cancel. The flight can only be cancelled
+    /// with `force`.
     private func departure(of flight: String, to destination: String, with request: SentRequest) -> Scenario {
         let other = "\(flight)-other"
         func schedule(_ flight: String, departs: String = Self.future, seats: Int, _ revision: Int) -> Command {
@@ -81,7 +81,7 @@ extension Generator {
         return .dialogue([
             schedule(flight, seats: 1, 1), schedule(other, seats: 1, 1), .request(request),
             schedule(flight, departs: left.departs, seats: 1, 2), .schedule(left), .move(request.id, flight: other),
-            .end(flight: flight, moveTo: [other]), schedule(other, seats: 0, 2),
+            .cancel(request.id), .end(flight: flight, moveTo: [other]), schedule(other, seats: 0, 2),
             .end(flight: flight, moveTo: [other], force: true), .comment(request.id, text: "No salió."),
         ])
     }

@@ -3,12 +3,13 @@ import CarameloModel
 import CarameloRandom
 
 extension Generator {
-    /// Makes a valid request to a known destination.
+    /// Makes a request to a known destination. It is valid, except that a few lack the flight that the destination
+    /// requires.
     mutating func request(email: String? = nil) -> SentRequest {
         let number = next()
-        let flight = random.happens(isCrowded ? 90 : 35) ? random.one(of: Self.roomy) : nil
+        let flight = random.happens(isCrowded ? 90 : 55) ? random.one(of: Self.roomy) : nil
         let destination = flight.flatMap { oracle.flights[$0]?.destination }
-        let known = Self.fixed + Self.changing.filter { oracle.destinations[$0] != nil }
+        let known = (random.happens(15) ? Self.fixed : []) + Self.changing.filter { oracle.destinations[$0] != nil }
         return random.request(
             "r\(number)-\(random.number(0...999))", name: "\(number)",
             email: email ?? "p\(random.number(1...(isCrowded ? 6 : addresses)))@example.com",

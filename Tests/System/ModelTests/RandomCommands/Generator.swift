@@ -7,7 +7,7 @@ import CarameloRandom
 struct Generator {
     /// Destinations whose fares never change, so that their reports can be checked at any moment.
     static let fixed = ["San Andrés", "Cartagena", "Bogotá", "Cali"]
-    /// Destinations whose fares change. The last one doesn't exist at first.
+    /// Destinations without flights, whose fares change. The last one doesn't exist at first.
     static let changing = ["Medellín", "Santa Marta", "Leticia", "Nuquí"]
     /// A destination that only records use. It is never registered.
     static let past = "Antes"

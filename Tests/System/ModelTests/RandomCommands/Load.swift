@@ -57,8 +57,9 @@ struct Load: Sendable {
                 }
                 let id = step.issued.command.requestIDs.first
                 var known = id.flatMap { outcomes[$0] } ?? Outcomes()
-                // When the request was sent, the cancellation that follows in the dialogue had not happened.
+                // When these commands were sent, the cancellation that follows in the dialogue had not happened.
                 if case .request = step.issued.command { known.cancelled = nil }
+                if step.issued.reply == .refused("flight_departed") { known.cancelled = nil }
                 let outcomes = id.map { [$0: known] } ?? [:]
                 return Phase(begins: step.begins, ends: step.ends, [step.issued], outcomes: outcomes)
             }

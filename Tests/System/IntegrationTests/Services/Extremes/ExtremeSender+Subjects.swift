@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloClient
 import CarameloContract
 import CarameloSupport
 import Foundation
@@ -6,6 +7,23 @@ import Testing
 
 /// Creates the entities that messages refer to, so that the handlers do more than reply `not_found`.
 extension ExtremeSender {
+    /// The flight of the bookings for which no message names one. Their destination has flights, so they need it.
+    private static let usualFlight = "usual"
+
+    /// A request that can be confirmed once ``scheduleUsualFlight()`` has returned.
+    static var seatedRequest: SampleRequest {
+        var request = SampleRequest()
+        request.more = #", "flight_id": "\#(usualFlight)""#
+        return request
+    }
+
+    func scheduleUsualFlight() async throws {
+        let flight = FlightSchedule(
+            flightID: Self.usualFlight, destination: "San Andrés", departsAt: Timestamp("2100-01-01T00:00:00Z"),
+            seats: 100_000)
+        _ = try await system.client.ask(flight, timeout: .hang).get()
+    }
+
     /// Creates the flights, holds, bookings and groups that valid messages refer to, even if their ids are extreme.
     /// - Returns: the message bodies, with the numbers of the created bookings filled in.
     func createBookings(for messages: [ExtremeMessage], of key: String) async throws -> [String] {
@@ -22,14 +40,14 @@ extension ExtremeSender {
         var groups: [String] = []
         for message in messages where key.hasPrefix("trip.") {
             let members = message.tripMembers.map { id in
-                var request = SampleRequest()
+                var request = Self.seatedRequest
                 request.id = id
                 return String(decoding: request.body, as: UTF8.self)
             }
             groups.append(#"{"group_id": "\#(UUID())", "requests": [\#(members.joined(separator: ","))]}"#)
         }
         for message in messages where !key.hasPrefix("trip.") {
-            var request = SampleRequest()
+            var request = Self.seatedRequest
             request.id = message["request_id"] ?? request.id
             request.email = message["email"].flatMap { key == "booking.change" ? nil : $0 } ?? request.email
             if let flight = message["flight_id"], key != "booking.change" {
@@ -37,7 +55,8 @@ extension ExtremeSender {
             }
             let body = String(decoding: request.body, as: UTF8.self)
             if let group = message["group_id"] {
-                groups.append(#"{"group_id": "\#(group)", "requests": [\#(body), \#(Shop.request("\(UUID())"))]}"#)
+                let other = String(decoding: Self.seatedRequest.body, as: UTF8.self)
+                groups.append(#"{"group_id": "\#(group)", "requests": [\#(body), \#(other)]}"#)
             } else if ["request_id", "email", "flight_id"].contains(where: { message[$0] != nil }) {
                 requests.append(body)
             }

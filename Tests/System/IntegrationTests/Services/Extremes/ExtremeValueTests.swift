@@ -28,11 +28,12 @@ struct ExtremeValueTests {
                 try await check(route, messages.messages(for: route.key), system)
             }
             try system.start("booking-intake")
-            #expect(try await system.book().status == .confirmed)
+            try await ExtremeSender(system: system).scheduleUsualFlight()
+            #expect(try await system.book(ExtremeSender.seatedRequest).status == .confirmed)
             for route in routes where route.needsIntake {
                 try await check(route, messages.messages(for: route.key), system)
             }
-            #expect(try await system.book().status == .confirmed)
+            #expect(try await system.book(ExtremeSender.seatedRequest).status == .confirmed)
         }
     }
 
