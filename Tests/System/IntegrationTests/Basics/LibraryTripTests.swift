@@ -112,9 +112,12 @@ struct LibraryTripTests {
     func pages() async throws {
         try await withFlights(seats: 50) { system in
             let client = system.client
-            let requests = (1...50).map { request("r\($0)", name: String(repeating: "𝒜", count: 200), on: "OUT") }
+            // The names differ, because a passenger can use a hold only once.
+            let requests = (10..<60).map {
+                request("r\($0)", name: String(repeating: "𝒜", count: 198) + "\($0)", on: "OUT")
+            }
             _ = try await client.request(BookingGroup(groupID: "g", requests: requests), timeout: .hang).get()
-            let query = TripQuery(requestID: "r7")
+            let query = TripQuery(requestID: "r17")
             let leg = try await client.trip(query, timeout: .hang).get().confirmed
             _ = try await client.exchange(exchange(leg, id: "x", by: client), timeout: .hang).get()
 

@@ -131,7 +131,9 @@ struct ClerkSaleTests {
     func numbers() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --id f")
-            for line in ["status 2", "resend #2", "change 2 --by number --phone 555", "comment 2 Good --by number"] {
+            for line in [
+                "status 2", "resend #2 --by number", "change 2 --by number --phone 555", "comment 2 Good --by number",
+            ] {
                 #expect(try await system.command("\(line) \(longTimeout)").contains("Eva"), "\(line)")
             }
             try await system.command("status 2 --json", status: 2)
@@ -147,14 +149,17 @@ struct ClerkSaleTests {
         }
     }
 
-    @Test("a command whose output is redirected does not prompt")
+    @Test("a command whose output is redirected prompts only for a warning")
     func redirectedOutput() async throws {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --flight BACK --id f")
-            for line in ["change f.1 --email a@example.com", "cancel f.1", "trip cancel f"] {
+            for (line, hasWarning) in [
+                ("change f.1 --email a@example.com", true), ("cancel f.1", true), ("trip cancel f", false),
+            ] {
                 try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
-                let shown = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", isRedirected: true)
-                #expect(!shown.contains("[y/N]"), "\(shown)")
+                let shown = try await system.onTerminal(
+                    "\(line) \(longTimeout)", typing: "n\n", isRedirected: true, status: hasWarning ? 1 : 0)
+                #expect(shown.contains("[y/N]") == hasWarning, "\(shown)")
             }
             #expect(try await system.command("trip show f").contains("0 confirmed bookings"))
         }

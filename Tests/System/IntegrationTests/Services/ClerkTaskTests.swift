@@ -25,7 +25,7 @@ struct ClerkTaskTests {
             #expect(try await system.command("find Nadie", status: 2).contains("Try fewer words"))
             try await system.command("find Marta --publisher shop-7", status: 64)
 
-            try await system.command("change f.1 --email m@example.com")
+            try await system.command("change f.1 --email m@example.com --yes")
             #expect(try await system.command("resend f.1 \(longTimeout)").contains("m@example.com"))
             for body in [#"{"request_id": "f.1""#, #"{"request_id": "f.10""#] {
                 try await system.client.publish(ClientMessage("booking.request", Array(body.utf8)), timeout: .hang)

@@ -37,7 +37,7 @@ struct CurrencyAndZoneCommandTests {
 
             let schedule = "flight schedule A --destination Madrid --seats 9 --departs"
             try await expect(
-                "\(schedule) 2041-07-01T10:00 --origin Tenerife --arrives 2041-07-01T14:00",
+                "\(schedule) 2041-07-01T10:00 --origin Tenerife --arrives 2041-07-01T14:00 --yes",
                 "10:00 UTC+1 (Tenerife time)", "14:00 UTC+2")
             try await expect(
                 "request --id r --name Ana --age 30 --email a@example.com --destination Madrid --flight A", "EUR 99.90")
@@ -71,9 +71,9 @@ struct CurrencyAndZoneCommandTests {
             #expect(unknown.contains("'Porto' has no time zone, so its times are read as Europe/Madrid"))
             #expect(unknown.contains("'Cali' has no time zone"))
 
-            let origin = try await output("destination set Porto \(amounts) --time-zone Europe/Lisbon")
+            let origin = try await output("destination set Porto \(amounts) --time-zone Europe/Lisbon --yes")
             #expect(origin.contains("A will depart at 2041-07-01 10:00 UTC+1 instead of 2041-07-01 11:00 UTC+2"))
-            let destination = try await output("destination set Cali --time-zone America/Bogota")
+            let destination = try await output("destination set Cali --time-zone America/Bogota --yes")
             #expect(destination.contains("A will arrive at 2041-07-01 08:00 UTC−5 instead of 2041-07-01 15:00 UTC+2"))
         }
     }

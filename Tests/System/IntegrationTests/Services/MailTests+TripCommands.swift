@@ -88,7 +88,7 @@ extension MailTests {
             try await schedule("OUT", day: 1)
             try await schedule("BACK", day: 5)
             try await system.command(
-                "request --name Ana --age 30 --email a@example.com --flight OUT --flight BACK --id g")
+                "request --name Ana --age 30 --email a@example.com --flight OUT --flight BACK --id g --yes")
             try await eventually("the confirmation") { try await mailCount("g.1", system) == 1 }
             #expect(try warnings() == 0)
             try await schedule("OUT", day: 8)
