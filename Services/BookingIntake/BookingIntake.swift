@@ -76,7 +76,7 @@ extension SaleSettings {
         pointAmount = try settings.integer(
             "LOYALTY_POINT_AMOUNT", default: Loyalty.pointAmount(in: currency), in: 1...Contract.amounts.upperBound)
         hasSampleDestinations = try settings.flag("SAMPLE_DESTINATIONS", default: hasSampleDestinations)
-        if !settings.text("REQUIRE_FLIGHT", default: "").isEmpty {
+        if settings.text("REQUIRE_FLIGHT", default: "unset") != "unset" {
             requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: false)
         }
         maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)

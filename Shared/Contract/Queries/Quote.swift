@@ -2,7 +2,7 @@
 /// reserves nothing. The reply is a ``Quote``.
 ///
 /// The JSON has the form of a `booking.request` in which only the destination is required. Any other fields of a
-/// request, except `request_id`, are validated if they are present.
+/// request, except `request_id`, are validated if they are present, and `hold_id` is refused.
 public struct QuoteRequest: TableMessage {
     /// The name of a registered destination, which is case-sensitive.
     public var destination = ""
@@ -35,7 +35,9 @@ public struct QuoteRequest: TableMessage {
     /// - Throws: ``CommandError`` if the destination is missing, or if a field other than `request_id` is invalid.
     package static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
         var fields = try Fields.of(body, named: BookingRequest.fieldNames)
-        _ = BookingRequest(&fields)
+        if BookingRequest(&fields).holdID != nil {
+            fields.report("hold_id", "is not allowed: the reply to seats.hold has the held price", .notAllowed)
+        }
         var problems = fields.problems.filter { problem in
             // Only the destination is required, and `request_id` is not validated at all.
             if problem.field == "destination" { return true }

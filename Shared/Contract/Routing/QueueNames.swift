@@ -1,14 +1,12 @@
 /// The names of the services' queues. A name begins with the service that consumes the queue.
 package enum QueueName {
-    /// The queue for `booking.request` and `booking.cancel`. They share a queue, so that a cancellation never overtakes
-    /// its request.
+    /// The queue for `booking.request`.
     package static let requests = "booking-intake.requests"
     /// The queue in which booking-intake receives `booking.priced`.
     package static let prices = "booking-intake.priced"
     /// The queue for `booking.record`.
     package static let records = "booking-intake.records"
-    /// The queue for `booking.group` and `booking.group_cancel`. They share a queue, so that a cancellation never
-    /// overtakes its group.
+    /// The queue for `booking.group`.
     package static let groups = "booking-intake.groups"
     /// The queue for `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
     package static let holds = "booking-intake.holds"
@@ -19,14 +17,14 @@ package enum QueueName {
     package static let intakeQueries = "booking-intake.queries"
     /// The queue for `query.bookings` and `query.flights`.
     package static let lists = "booking-intake.lists"
-    /// The queue for the commands about confirmed bookings and their flights, including the cancellations with a
-    /// publisher name in the routing key.
+    /// The queue for all commands about existing bookings, which keep their order, and for `flight.cancel` and
+    /// `customer.forget`.
     package static let aftersales = "booking-intake.aftersales"
     /// The queue for the queries about confirmed bookings and their flights, such as `query.trip`.
     package static let aftersalesQueries = "booking-intake.aftersales-queries"
     /// The queue for `query.find`, `query.history`, `query.sales` and `query.revenue`.
     package static let searches = "booking-intake.searches"
-    /// The queue for `booking.resend` and `mail.reported`.
+    /// The queue for `mail.reported`.
     package static let mails = "booking-intake.mails"
     /// The queue for `event.refused`.
     package static let refusedEvents = "booking-intake.refused"

@@ -18,6 +18,8 @@ struct Spellings {
         self.fields = fields
         var inexactNames: [String] = []
         var valuesByName: [String: JSON.Value] = [:]
+        // A member that is null, or that declines a dry run, asks for nothing.
+        var instructions: Set<String> = []
         for member in object.members {
             let token = JSON.Value(bytes: object.bytes, token: member.name)
             let name = token.string ?? String(decoding: token.spelling, as: UTF8.self)
@@ -27,21 +29,19 @@ struct Spellings {
             let value = JSON.Value(bytes: object.bytes, token: member.value)
             let isFirstOccurrence = valuesByName.updateValue(value, forKey: name) == nil
             if isFirstOccurrence { inexactNames.append(name) }
-        }
-        func isInstruction(_ name: String) -> Bool {
-            valuesByName[name].map { !$0.isNull && !(DryRun.isName(name) && DryRun.isOff($0)) } ?? false
+            if !value.isNull, !DryRun.isName(name) || !DryRun.isOff(value) { instructions.insert(name) }
         }
         // The members of an envelope must not be taken for fields of the message. For example, MassTransit's envelope
         // has its own `requestId`.
         guard !inexactNames.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {
-            unknown = inexactNames.filter(isInstruction)
+            unknown = inexactNames.filter(instructions.contains)
             return
         }
         let absentFields = Dictionary(
             uniqueKeysWithValues: fields.filter { object[$0] == nil }.map { (Self.folded($0), $0) })
         for name in inexactNames {
             guard let field = absentFields[Self.folded(name)], let value = valuesByName[name] else {
-                if isInstruction(name) { unknown.append(name) }
+                if instructions.contains(name) { unknown.append(name) }
                 continue
             }
             if let earlier = values.updateValue(value, forKey: field), earlier.canonical != value.canonical {

@@ -28,10 +28,11 @@ enum UnknownFields {
         return "is not a known field; the nearest known field is \(nearest)"
     }
 
-    /// The share of the letters of two names that they do not have in common.
+    /// The share of the letters of two names that they do not have in common, plus 1 unless they share a word.
     private static func distance(_ name: String, _ field: String) -> Double {
         let (left, right) = (Spellings.folded(name), Spellings.folded(field))
-        return Double(left.difference(from: right).count) / Double(left.count + right.count)
+        let sharesWord = name.split(separator: "_").contains(where: field.split(separator: "_").contains)
+        return Double(left.difference(from: right).count) / Double(left.count + right.count) + (sharesWord ? 0 : 1)
     }
 
     /// A name as it is stored and sent: truncated, and without control characters, since PostgreSQL refuses U+0000.

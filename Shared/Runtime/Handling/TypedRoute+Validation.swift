@@ -21,23 +21,30 @@ extension TypedRoute {
         }
     }
 
-    /// Decodes a body, unpacking it if the sender's library has packed it. An envelope is never a valid message,
-    /// because its members are unknown fields.
+    /// Decodes a body, unpacking it if the sender's library has packed it.
     private func unpackAndRead(_ body: [UInt8]) throws(CommandError) -> Message {
         do throws(CommandError) {
             return try decode(body)
         } catch {
-            guard let contents = Unpacking.command(in: body) else { throw error }
+            guard mayBeAnEnvelope(refusedWith: error), let contents = Unpacking.command(in: body) else { throw error }
             return try decode(contents)
         }
+    }
+
+    /// A command that has all of its required fields is no envelope, whatever its unknown fields look like.
+    private func mayBeAnEnvelope(refusedWith error: CommandError) -> Bool {
+        guard route.kind == .command, case .invalid(let problems) = error else { return true }
+        return problems.contains { $0.code != .notAllowed } || (try? read(emptyObject)) != nil
     }
 
     private func decode(_ body: [UInt8]) throws(CommandError) -> Message {
         // PHP encodes an empty associative array as `[]`, so a query with that body counts as `{}`.
         let isEmptyList = route.kind == .query && body.lazy.filter { $0 > 0x20 }.elementsEqual("[]".utf8)
-        return try read(isEmptyList ? Array("{}".utf8) : body)
+        return try read(isEmptyList ? emptyObject : body)
     }
 }
+
+private let emptyObject = Array("{}".utf8)
 
 extension Route {
     func refuse(_ delivery: Delivery, _ refusal: CommandReply) -> Disposition {
