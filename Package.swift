@@ -286,7 +286,8 @@ let editTests = [
         "BookingIntake",
         [
             "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
-            "CarameloClient", "CarameloHistory", "CarameloLanguages", "CarameloSupport", "CarameloTime", log,
+            "CarameloClient", "CarameloHistory", "CarameloLanguages", "CarameloRandom", "CarameloSupport",
+            "CarameloTime", log,
         ], except: ["comments.json"]),
     tests(
         "Notifier",

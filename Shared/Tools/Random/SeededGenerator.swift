@@ -1,5 +1,11 @@
+import FoundationEssentials
+
 /// Generates the same random numbers for the same seed on every machine, with the SplitMix64 algorithm.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
+    /// The seed in `CARAMELO_TEST_SEED`, or a random seed if that variable is not set.
+    package static let seed =
+        ProcessInfo.processInfo.environment["CARAMELO_TEST_SEED"].flatMap { UInt64($0) } ?? .random(in: 0..<1_000_000)
+
     private var state: UInt64
 
     package init(seed: UInt64) { state = seed }

@@ -54,17 +54,15 @@ struct BackgroundTests {
         }
     }
 
-    @Test(
-        "publishes a change for listeners unless PUBLISH_BOOKING_CHANGED is 0, also when it is repeated",
-        arguments: [true, false])
-    func changes(isPublished: Bool) async throws {
-        try await Intake.with(publishesChanges: isPublished) { intake in
+    @Test("publishes a change for listeners, also when it is repeated")
+    func changes() async throws {
+        try await Intake.with { intake in
             let id = try await intake.book().requestID
             let change = SampleMessage("booking.change", #"{"request_id": "\#(id)", "passenger_name": "Ana"}"#)
             let first = try await intake.handle(change, isPublished: false).messages
             try await intake.execute("UPDATE booking_changes SET changed_at = changed_at - interval '2 hours'")
             let sweeper = Sweeper(outbox: intake.outbox, timeout: .seconds(3_600))
-            let keys = isPublished ? ["booking.changed", "tests.changed"] : ["bundled.booking.changed"]
+            let keys = ["booking.changed", "tests.changed"]
             for messages in [first, try await sweep(sweeper)] { #expect(messages.map(\.routingKey) == keys) }
             #expect(try await sweep(sweeper).isEmpty)
         }

@@ -21,10 +21,12 @@ struct BookingChangeTests {
             }
             #expect(try await change(#""email": "new@example.com""#, 3) == .done)
             #expect(try await change(#""passenger_name": "Ana""#, 1) == .done)
-            #expect(try await change(#""passenger_name": "Eva""#, 1) == .superseded)
+            #expect(try await change(#""passenger_name": "Ana""#, 1) == .superseded)
+            #expect(try await change(#""passenger_name": "Eva""#, 0) == .superseded)
+            #expect(try await change(#""passenger_name": "Eva""#, 1).problems?.map(\.field) == ["revision"])
             #expect(
                 try await change(#""passenger_name": "Luz", "email": "old@example.com""#, 2)
-                    == .done.ignoring(["email"]))
+                    == .skipping("email"))
             let booking = try await intake.booking(request)
             #expect(booking.passengerName == "Luz" && booking.email == "new@example.com")
             try await intake.execute("UPDATE bookings SET revision = 9")
@@ -32,18 +34,35 @@ struct BookingChangeTests {
         }
     }
 
-    @Test("a duplicate change is recognised in any envelope, and its reply lists the ignored fields")
+    @Test("a change may repeat the values that affect the price, but not alter them")
+    func wholeOrder() async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            let booked = try await intake.book(request)
+            func change(_ fields: String) async throws -> CommandReply {
+                try await intake.handle(request.command("booking.change", fields)).answer()
+            }
+            let other = try await change(#""passenger_name": "Eva", "hasPet": true, "passenger_age": 3"#)
+            #expect(other.problems?.map(\.field) == ["passenger_age", "has_pet"])
+            #expect(try await intake.booking(request).passengerName == booked.passengerName)
+            #expect(try await change(#""has_pet": false"#) == .done)
+            #expect(try await change(#""passenger_name": "Eva", "destination": "San Andrés""#) == .done)
+            #expect(try await intake.booking(request).passengerName == "Eva")
+        }
+    }
+
+    @Test("a duplicate change is recognised in any envelope")
     func repeats() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
             try await intake.book(request)
-            let first = request.command("booking.change", #""passenger_name": "Ana", "has_pet": true"#)
-            #expect(try await intake.handle(first).answer() == .done.ignoring(["has_pet"]))
+            let first = request.command("booking.change", #""passenger_name": "Ana", "has_pet": false"#)
+            #expect(try await intake.handle(first).answer() == .done)
             try await intake.handle(request.renaming("Eva"))
             var again = first
             let contents = String(decoding: first.message.body, as: UTF8.self)
             again.message.body = Array(#"{"pattern": "booking.change", "id": "7", "data": \#(contents)}"#.utf8)
-            #expect(try await intake.handle(again).answer() == .repeated.ignoring(["has_pet"]))
+            #expect(try await intake.handle(again).answer() == .repeated)
             #expect(try await intake.booking(request).passengerName == "Eva")
         }
     }
@@ -78,7 +97,7 @@ struct BookingChangeTests {
 
     @Test("an erased booking refuses a name, address or comment, but can be moved and cancelled")
     func erased() async throws {
-        try await Intake.with { intake in
+        try await Intake.with(sale: .withOptionalFlights) { intake in
             try await intake.schedule("F1", seats: 3)
             let request = SampleRequest()
             try await intake.book(request)

@@ -19,21 +19,21 @@ struct CheckoutTests {
             for _ in 1...2 { #expect(try await intake.book(request).problems?.map(\.field) == ["flight_id"]) }
             request.id += "-member"
             let group = try await intake.request(group: "g", request, SampleRequest()).answer(as: GroupAnswer.self)
-            #expect(group.bookings.map(\.rawReason) == ["invalid_request", "group"])
+            #expect(group.bookings.map(\.reason) == ["invalid_request", "group"])
         }
     }
 
-    @Test("the reply to a group and to its duplicate names the ignored fields")
-    func ignoredInGroup() async throws {
+    @Test("an unknown field refuses a new group, but a duplicate gets its outcome")
+    func unknownInGroup() async throws {
         try await Intake.with { intake in
             try await intake.offer("F")
-            let members = [SampleRequest(), SampleRequest(flight: "F", #""seat": "1A""#)]
-                .map { String(decoding: $0.body, as: UTF8.self) }.joined(separator: ",")
-            let body = #"{"group_id": "g", "expected_total": 1, "requests": [\#(members)]}"#
-            let first = try await intake.price(intake.handle(SampleMessage("booking.group", body)))[0]
-                .answer(as: GroupAnswer.self)
-            #expect(first.ignored == ["expected_total", "requests[1].seat"])
-            #expect(try await intake.ask("booking.group", body, as: GroupAnswer.self) == first)
+            let member = String(decoding: SampleRequest(flight: "F").body, as: UTF8.self)
+            let wrong = #"{"group_id": "g", "expected_total": 1, "requests": [\#(member)]}"#
+            #expect(try await intake.ask("booking.group", wrong).problems?.map(\.field) == ["expected_total"])
+            let right = SampleMessage("booking.group", #"{"group_id": "g", "requests": [\#(member)]}"#)
+            let first = try await intake.price(intake.handle(right))[0].answer(as: GroupAnswer.self)
+            #expect(first.bookings.map(\.status) == [.confirmed])
+            #expect(try await intake.ask("booking.group", wrong, as: GroupAnswer.self) == first)
         }
     }
 
@@ -66,10 +66,11 @@ struct CheckoutTests {
             #expect(held.departsAt == Timestamp("2100-01-10T10:00:00Z") && held.promotionDiscount == 11)
             #expect(held.destination == SampleRequest().destination)
             #expect(try await intake.book(SampleRequest(flight: "F", cart)).heldDepartsAt == nil)
-            let pending = try await intake.handle(SampleRequest(flight: "F", cart).message)
+            let pending = try await intake.handle(SampleRequest(flight: "F", cart).named("Ana").message)
             try await intake.offer("F", day: 11)
             #expect(try await intake.price(pending)[0].answer(as: BookingOutcome.self).heldDepartsAt == held.departsAt)
-            #expect(try await intake.book(SampleRequest(flight: "F", cart)).heldDepartsAt == held.departsAt)
+            #expect(
+                try await intake.book(SampleRequest(flight: "F", cart).named("Eva")).heldDepartsAt == held.departsAt)
         }
     }
 

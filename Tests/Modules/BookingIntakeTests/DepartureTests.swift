@@ -77,7 +77,7 @@ struct DepartureTests {
 
     @Test("each booking of a batch is confirmed with the schedule of its own flight")
     func batch() async throws {
-        try await Intake.with { intake in
+        try await Intake.with(sale: .withOptionalFlights) { intake in
             try await intake.offer("A", day: 10, #""origin": "Cali""#)
             try await intake.offer("B", day: 11, #""arrives_at": "2100-01-11T12:00:00Z""#)
             let requests = [SampleRequest(flight: "A"), SampleRequest(), .init(flight: "B"), .init(flight: "A")]

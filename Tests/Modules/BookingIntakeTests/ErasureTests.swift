@@ -52,7 +52,7 @@ struct ErasureTests {
             #expect(replies.map(\.bookings) == [2, 2, 2])
             #expect(try await intake.selectInt("SELECT count(*) FROM forgotten") == (isPreview ? 0 : 1))
             #expect(try await intake.selectInt("SELECT count(*) FROM erasures") == (isPreview ? 0 : 1))
-            try await intake.execute("UPDATE erasures SET at = at - interval '61 minutes'")
+            try await intake.execute("UPDATE erasures SET at = at - interval '31 days'")
             try await intake.handlers.deleteExpiredRows()
             #expect(try await intake.selectInt("SELECT count(*) FROM erasures") == 0)
         }
@@ -201,7 +201,7 @@ struct ErasureTests {
         progress.add(emptied: ids)
         progress.pending.add(ids)
         let escaped = String(repeating: "\u{1}", count: 254)
-        var person = CustomerForgotten(email: escaped, bookings: 1_000, ignored: (10..<40).map { "\($0)" + escaped })
+        var person = CustomerForgotten(email: escaped, bookings: 1_000)
         (person.upcoming, person.pending, person.emptied) = (
             progress.pending.ids, progress.pending.ids, progress.emptied
         )

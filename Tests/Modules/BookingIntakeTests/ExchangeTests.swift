@@ -18,7 +18,7 @@ struct ExchangeTests {
             let accepted = try await intake.handle(exchange)
             #expect(accepted.replies.isEmpty)
             let cancelled: [BookingOutcome] = try accepted.messages.bodies("booking.cancelled")
-            #expect(cancelled.map(\.rawReason) == ["exchanged", "exchanged"])
+            #expect(cancelled.map(\.reason) == ["exchanged", "exchanged"])
             #expect(cancelled.allSatisfy { $0.replacedBy == $0.requestID + "2" })
 
             let reply = try await intake.price(accepted)[0].answer(as: ExchangeAnswer.self)
@@ -57,7 +57,7 @@ struct ExchangeTests {
             ]
             for (exchange, reasons) in table {
                 let reply = try await intake.exchange(exchange)
-                #expect(reply.groupID == "g" && reply.bookings.map(\.rawReason) == reasons)
+                #expect(reply.groupID == "g" && reply.bookings.map(\.reason?.rawValue) == reasons)
                 #expect(try await intake.exchange(exchange) == reply)
             }
             #expect(try await intake.trip() == trip)

@@ -16,14 +16,14 @@ struct FlightSaleTests {
             let confirmed = try await intake.book(request)
             #expect(confirmed.origin == "Santa Marta" && confirmed.tax == 5)
             #expect(try await intake.offer("F", #""origin": "Cali""#).code == "seats_taken")
-            let changes = try await intake.offer("F", day: 11, #""tax": null"#).messages
+            let changes = try await intake.offer("F", day: 11, #""remove": ["tax"]"#).messages
                 .bodies("booking.changed", as: BookingChanged.self)
             #expect(changes.map(\.booking.arrivesAt) == [Timestamp("2100-01-11T12:00:00Z")])
             let flight = try await intake.flight("F")
             #expect(flight.origin == "Santa Marta" && flight.tax == nil && flight.totalPrice == usualPrice)
             #expect(try await intake.booking(request).change == 1)
 
-            try await intake.offer("F", day: 11, #""arrives_at": null"#)
+            try await intake.offer("F", day: 11, #""remove": ["arrives_at"]"#)
             let broker = RecordingBroker()
             _ = try await Republication(outbox: intake.outbox, since: Timestamp(milliseconds: 0)).run(broker)
             #expect(try broker.messages.bodies("booking.confirmed") == [confirmed])
@@ -58,7 +58,7 @@ struct FlightSaleTests {
             try await intake.handle(message)
             request.more = #", "expected_total": \#(usualPrice), "hold_id": "x", "phone": "1", "language": "en""#
             let outcome = try await intake.book(request)
-            #expect(outcome.rawReason == "price_changed" && outcome.currentTotal == usualPrice)
+            #expect(outcome.reason == "price_changed" && outcome.currentTotal == usualPrice)
         }
     }
 
@@ -88,7 +88,7 @@ struct FlightSaleTests {
             let request = SampleRequest(flight: "F")
             try await intake.book(request)
             let move = try await intake.ask("flight.cancel", #"{"flight_id": "F", "move_to": "wrong_origin"}"#)
-            #expect(move.rawCode == "wrong_origin")
+            #expect(move.code == "wrong_origin")
             for (id, forAirline) in [("wrong_origin", "wrong_origin"), ("price_changed", "ok"), ("sale_closed", "ok")] {
                 let field = #""flight_id": "\#(id)""#
                 #expect(try await intake.handle(request.command("booking.change.tests", field)).code == id)

@@ -19,13 +19,15 @@ struct HoldTests {
             let flight = try await intake.flight("F")
             #expect([flight.seatsTaken, flight.seatsHeld, flight.seatsFree] == [0, 2, 0])
             #expect(try await intake.offer("F", seats: 1).code == "seats_below_taken")
-            var stranger = SampleRequest(flight: "F", cart).message
+            var stranger = SampleRequest(flight: "F", cart + #", "expected_total": \#(100 + usualTax)"#).message
             stranger.message.appID = "other"
             #expect(try await intake.handle(stranger).answer(as: BookingOutcome.self).reason == .flightFull)
 
             try await intake.offer("F", seats: 2, #""base_fare": 900, "sale_ends_at": "2020-01-01T00:00:00Z""#)
-            for _ in 1...2 { #expect(try await intake.book(SampleRequest(flight: "F", cart)).baseFare == 100) }
-            #expect(try await intake.book(SampleRequest(flight: "F", cart)).rawReason == "sale_closed")
+            for name in ["Ana", "Eva"] {
+                #expect(try await intake.book(SampleRequest(flight: "F", cart).named(name)).baseFare == 100)
+            }
+            #expect(try await intake.book(SampleRequest(flight: "F", cart)).reason == "sale_closed")
             #expect(try await intake.hold("cart", ["F": 2]).answer(as: HoldAnswer.self) == hold)
             #expect(try await intake.hold("cart", ["F": 1]).code == "request_id_reused")
             #expect(try await intake.flight("F").seatsHeld == 0)
@@ -75,12 +77,15 @@ struct HoldTests {
             try await intake.offer("F", seats: 1, #""base_fare": 900"#)
             try await intake.execute("UPDATE held_seats SET expires_at = now() - interval '1 second'")
             #expect(try await intake.flight("F").seatsFree == 1)
-            #expect(try await intake.book(SampleRequest(flight: "F", cart)).baseFare == 900)
-            for (hours, rows) in [(23, 2), (25, 0)] {
+            let accepting = SampleRequest(flight: "F", cart + #", "expected_total": \#(900 + usualTax)"#)
+            #expect(try await intake.book(accepting).baseFare == 900)
+            for (hours, rows) in [(23, 3), (25, 0)] {
                 try await intake.execute("UPDATE holds SET expires_at = now() - interval '\(hours) hours'")
                 try await intake.handlers.deleteExpiredRows()
                 #expect(
-                    try await intake.selectInt("SELECT count(*) + (SELECT count(*) FROM holds) FROM held_seats") == rows
+                    try await intake.selectInt(
+                        "SELECT count(*) FROM (SELECT FROM holds UNION ALL SELECT FROM held_seats UNION ALL SELECT FROM hold_uses) t"
+                    ) == rows
                 )
             }
         }
@@ -91,10 +96,10 @@ struct HoldTests {
         try await Intake.with { intake in
             try await intake.offer("F", seats: 2)
             try await intake.hold("cart", ["F": 2])
-            let cheap = SampleRequest(flight: "F", cart + #", "expected_total": 1"#)
+            let cheap = SampleRequest(flight: "F", cart + #", "expected_total": 1"#).named("Eva")
             let lines = try await intake.request(group: "g", SampleRequest(flight: "F", cart), cheap)
                 .answer(as: GroupAnswer.self).bookings
-            #expect(lines.map(\.rawReason) == ["group", "price_changed"])
+            #expect(lines.map(\.reason) == ["group", "price_changed"])
             #expect(lines.map(\.currentTotal) == [nil, usualPrice])
             let flight = try await intake.flight("F")
             #expect([flight.seatsTaken, flight.seatsHeld] == [0, 2])

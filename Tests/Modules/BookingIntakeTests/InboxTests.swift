@@ -28,7 +28,7 @@ struct InboxTests {
             let accepted = try await intake.handle(late.message)
             #expect(try await intake.inboxReplies().isEmpty)
             try await intake.price(accepted)
-            #expect(try await intake.inboxReplies().map(\.rawCode) == [nil, nil, nil, "not_confirmed"])
+            #expect(try await intake.inboxReplies().map(\.code) == [nil, nil, nil, "not_confirmed"])
             let booking = try await intake.booking(late)
             #expect(booking.status == .cancelled && booking.passengerName == "Second")
             #expect(try await intake.selectInt("SELECT count(*) FROM inbox") == 0)
@@ -67,7 +67,7 @@ struct InboxTests {
             let accepted = try await intake.handle(group)
             #expect(try await intake.inboxReplies().isEmpty)
             try await intake.price(accepted)
-            #expect(try await intake.inboxReplies().map(\.rawCode) == [nil, nil, "not_confirmed"])
+            #expect(try await intake.inboxReplies().map(\.code) == [nil, nil, "not_confirmed"])
         }
     }
 

@@ -34,7 +34,7 @@ struct InstallationTests {
         try await Intake.with(sale: euros) { intake in
             try await register("San Andrés", zone: nil, in: intake)
             try await intake.offer("F")
-            let booking = try await intake.book()
+            let booking = try await intake.book(SampleRequest(flight: "F"))
             #expect(booking.currency == "EUR" && booking.loyaltyPoints == 599)
             let quote = try await intake.ask(
                 "query.quote", #"{"destination": "San Andrés", "flight_id": "F"}"#, as: Quote.self)
@@ -58,13 +58,13 @@ struct InstallationTests {
         }
     }
 
-    @Test("a destination keeps its zone if the next command has none, or an unusable zone")
+    @Test("a destination keeps its zone if the next command has none, and refuses an unusable zone")
     func destinationZone() async throws {
         try await Intake.with { intake in
-            for (zone, ignored) in [
+            for (zone, problems) in [
                 ("Atlantic/Canary", nil), (nil, nil), ("Canary", ["time_zone"]), ("", ["time_zone"]),
             ] {
-                #expect(try await register("Tenerife", zone: zone, in: intake).ignored == ignored)
+                #expect(try await register("Tenerife", zone: zone, in: intake).problems?.map(\.field) == problems)
                 let stored = try await intake.ask(
                     "query.destination", #"{"destination": "Tenerife"}"#, as: Destination.self)
                 #expect(stored.timeZone == "Atlantic/Canary")

@@ -152,3 +152,12 @@ extension Intake {
         try await holding("SELECT FROM inbox WHERE claimed_until IS NOT NULL FOR UPDATE", body)
     }
 }
+
+extension CommandReply {
+    /// The reply to a change whose outdated field was skipped.
+    static func skipping(_ field: String) -> CommandReply {
+        var reply = done
+        reply.ignored = [field]
+        return reply
+    }
+}

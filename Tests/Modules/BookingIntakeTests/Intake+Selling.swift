@@ -2,6 +2,8 @@ import CarameloContract
 import CarameloRuntime
 import CarameloSupport
 
+@testable import CarameloBookingIntake
+
 /// The price of a seat to San Andrés, and the tax in that price.
 let usualPrice = 34_560_000
 let usualTax = 2_560_000
@@ -41,7 +43,7 @@ extension Intake {
 
 extension Disposition {
     /// The code of the reply, or `ok`.
-    var code: String { get throws { try answer(as: CommandReply.self).rawCode ?? "ok" } }
+    var code: String { get throws { try answer(as: CommandReply.self).code?.rawValue ?? "ok" } }
 }
 
 extension SampleRequest {
@@ -49,4 +51,18 @@ extension SampleRequest {
         self.init(flight: flight)
         more += ", " + fields
     }
+}
+
+extension SampleRequest {
+    /// The same request for another passenger, who may therefore use the same hold.
+    func named(_ name: String) -> SampleRequest {
+        var request = self
+        request.name = name
+        return request
+    }
+}
+
+extension SaleSettings {
+    /// The settings of an installation that sells with and without flights to one destination.
+    static let withOptionalFlights = SaleSettings(requiresFlight: false)
 }

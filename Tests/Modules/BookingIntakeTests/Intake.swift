@@ -29,7 +29,7 @@ struct Intake: Sendable {
     }
 
     static func with(
-        publishesChanges: Bool = true, sale: SaleSettings = SaleSettings(), test: String = #function,
+        sale: SaleSettings = SaleSettings(), test: String = #function,
         file: String = #fileID,
         _ body: (Intake) async throws -> Void
     ) async throws {
@@ -42,7 +42,7 @@ struct Intake: Sendable {
                 let database = Database(
                     url: url, files: TLSFiles(), currency: sale.currency,
                     logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
-                let outbox = Outbox(database: database, publishesChanges: publishesChanges)
+                let outbox = Outbox(database: database)
                 let intake = try Intake(url: url, outbox: outbox, sale: sale)
                 try await intake.handlers.migrate()
                 try await body(intake)

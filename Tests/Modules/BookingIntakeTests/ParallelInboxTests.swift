@@ -100,7 +100,7 @@ struct ParallelInboxTests {
                 eva.command("booking.change", #""flight_id": "C""#),
             ])
             #expect(try await intake.inboxReplies(InboxBroker(consumers: nil)) == [.done])
-            #expect(try await intake.inboxReplies().map(\.rawCode) == [nil, "flight_cancelled"])
+            #expect(try await intake.inboxReplies().map(\.code) == [nil, "flight_cancelled"])
         }
     }
 

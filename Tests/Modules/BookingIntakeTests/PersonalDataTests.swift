@@ -38,6 +38,7 @@ struct PersonalDataTests {
         "group_askers": "group_id reply_to correlation_id ignored",
         "groups": "group_id",
         "held_seats": "publisher hold_id flight_id",
+        "hold_uses": "publisher hold_id flight_id",
         "holds": "publisher hold_id reply",
         "inbox": "queue state subject publisher awaits",
         "installation": "currency",

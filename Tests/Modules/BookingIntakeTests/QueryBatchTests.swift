@@ -70,7 +70,7 @@ struct QueryBatchTests {
             #expect(codes == ["not_found", "not_found", "invalid_request", "unknown_destination"])
             #expect(try [1, 5].map { try dispositions[$0].answer(as: BookingOutcome.self).requestID } == [id, id])
             #expect(try dispositions[2].answer(as: Flight.self).seatsTaken == 1)
-            #expect(try dispositions[7].answer(as: Quote.self).rawReason == "flight_full")
+            #expect(try dispositions[7].answer(as: Quote.self).reason == "flight_full")
         }
     }
 }

@@ -39,7 +39,7 @@ struct RepeatedCommandTests {
             let first = move(to: "B", #", "passenger_name": "Eva""#)
             try await refuse([first], in: intake)
             try await intake.handle(request.renaming(request.name))
-            #expect(try await intake.handle(first).answer() == .done.ignoring(["passenger_name"]))
+            #expect(try await intake.handle(first).answer() == .skipping("passenger_name"))
             let booking = try await intake.booking(request)
             #expect(booking.flightID == "B" && booking.passengerName == request.name)
         }

@@ -26,7 +26,7 @@ struct ReplacementTests {
                 as: SalesList.self
             ).sales
             #expect(
-                rows.filter(\.isExchange).map { [$0.reason, $0.replacedBy, $0.replaces] } == [
+                rows.filter(\.isExchange).map { [$0.reason?.rawValue, $0.replacedBy, $0.replaces] } == [
                     ["exchanged", "ana-out2", nil], [nil, nil, "ana-out"],
                 ])
         }

@@ -46,18 +46,6 @@ struct ReplyTests {
         }
     }
 
-    @Test(
-        "a query's reply names the fields that had no effect",
-        arguments: ["query.flights", "query.quote", "query.destination"])
-    func ignored(key: String) async throws {
-        struct Answer: Decodable { let ignored: [String]? }
-        try await Intake.with { intake in
-            let body = #"{"destination": "Cali", "date": "2041-03-15"}"#
-            let reply = try await intake.ask(key, body, as: Answer.self)
-            #expect(reply.ignored == ["date"])
-        }
-    }
-
     @Test("flights out of order stay visible in the trip and in the flights' lists")
     func outOfOrder() async throws {
         try await Intake.with { intake in

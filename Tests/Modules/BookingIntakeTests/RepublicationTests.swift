@@ -34,7 +34,7 @@ struct RepublicationTests {
 
     @Test("keep their original ids and bytes, whatever has happened to their bookings since")
     func bytes() async throws {
-        try await Intake.with { intake in
+        try await Intake.with(sale: .withOptionalFlights) { intake in
             try await intake.schedule("F1", seats: 2)
             try await intake.schedule("F2", at: "2100-02-01T00:00:00Z", seats: 1)
             let (a, b, late) = (SampleRequest(flight: "F1"), SampleRequest(), SampleRequest(flight: "F1"))

@@ -26,8 +26,11 @@ struct ReschedulingTests {
         try await Intake.with { intake in
             try await intake.offer("F", #""origin": "LODZ""#)
             try await intake.book(SampleRequest(flight: "F"))
-            for (origin, code) in [(#""Łódź""#, "ok"), ("null", "seats_taken"), (#""Lodi""#, "seats_taken")] {
-                #expect(try await intake.offer("F", #""origin": \#(origin)"#).code == code)
+            for (field, code) in [
+                (#""origin": "Łódź""#, "ok"), (#""origin": null"#, "invalid_request"),
+                (#""remove": ["origin"]"#, "seats_taken"), (#""origin": "Lodi""#, "seats_taken"),
+            ] {
+                #expect(try await intake.offer("F", field).code == code)
             }
             #expect(try await intake.flight("F").origin == "Łódź")
         }

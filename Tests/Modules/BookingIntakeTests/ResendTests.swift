@@ -17,14 +17,17 @@ struct ResendTests {
             let command = request.command("booking.resend")
             var retried = command
             retried.attempts = 1
-            let dispositions = try await intake.handle([command, retried, request.command("booking.resend")])
-            #expect(try dispositions.map { try $0.answer() } == [.done, .done, .done])
+            var dispositions: [Disposition] = []
+            for message in [command, retried, request.command("booking.resend")] {
+                dispositions.append(try await intake.handle(message))
+            }
+            #expect(try dispositions.map { try $0.answer() } == [.done, .repeated, .done])
             let mails = try dispositions.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
             var booking = try await intake.booking(request)
             // The points belong to the former address.
             booking.loyaltyPoints = nil
-            #expect(mails.map(\.booking) == [booking, booking, booking] && booking.email == "new@example.com")
-            #expect(mails[0].id == mails[1].id && mails[0].id != mails[2].id)
+            #expect(mails.map(\.booking) == [booking, booking] && booking.email == "new@example.com")
+            #expect(mails[0].id != mails[1].id)
         }
     }
 
@@ -43,8 +46,10 @@ struct ResendTests {
                 """
             try await intake.handle(SampleMessage("booking.record", requests[4].body))
             let dispositions = try await intake.handle(requests.map { $0.command("booking.resend") })
-            let codes = try dispositions.map { try $0.answer().rawCode }
-            #expect(codes == ["not_found", "not_confirmed", "not_confirmed", "erased", "not_confirmed", nil])
+            // The first booking is unknown and the second is pending, so their commands wait.
+            #expect(dispositions[0].isStored && dispositions[1].isStored)
+            let codes = try dispositions.dropFirst(2).map { try $0.answer().code }
+            #expect(codes == ["not_confirmed", "erased", "not_confirmed", nil])
             let mails = try dispositions.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
             #expect(mails.map(\.booking.requestID) == [requests[5].id] && mails[0].booking.destination == nil)
             #expect(try await intake.history(requests[4]).steps.map(\.reason) == ["recorded"])

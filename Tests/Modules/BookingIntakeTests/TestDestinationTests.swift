@@ -14,7 +14,7 @@ struct TestDestinationTests {
             try await intake.handle(SampleMessage("destination.set", JSON.encode(destination)))
             try await intake.schedule("T", to: Self.name, seats: 1)
             try await intake.schedule("F", seats: 1)
-            var request = SampleRequest()
+            var request = SampleRequest(flight: "T")
             request.destination = Self.name
             try await intake.handle(request.command("booking.comment", #""text": "Terrible.""#))
             try await intake.book(request)

@@ -37,8 +37,8 @@ struct TripTests {
             func change(_ fields: String) async throws -> Disposition {
                 try await intake.handle(request.command("booking.change", fields))
             }
-            let changed = try await change(#""phone": "+57 2", "language": "fr", "revision": 2"#)
-            #expect(try changed.answer(as: CommandReply.self).ignored == ["language"])
+            let changed = try await change(#""phone": "+57 2", "language": "", "revision": 2"#)
+            #expect(try changed.answer(as: CommandReply.self) == .done)
             #expect(try await change(#""phone": "+57 3", "revision": 1"#).answer() == CommandReply.superseded)
             let booking = try await intake.booking(request)
             #expect(booking.phone == "+57 2" && booking.language == "en")

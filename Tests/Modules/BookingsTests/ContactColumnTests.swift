@@ -8,7 +8,9 @@ import Testing
         let list = try await SampleList(SampleList.text(with: "Teléfono;Idioma", ["+57 300 123 4567;Inglés"]))
         #expect(list.requests.map(\.phone) == ["+57 300 123 4567"] && list.requests.map(\.language) == ["en"])
         #expect(try await SampleList("\(SampleList.header)\n\(SampleList.ana)\n").ids == list.ids)
-        #expect(try await SampleList(list.reported().report).requests == list.requests)
+        let again = try await SampleList(list.reported().report)
+        #expect(again.ids == list.ids && again.requests.map(\.contentHash) == list.requests.map(\.contentHash))
+        #expect(again.requests.map { [$0.phone, $0.language] } == [["+57 300 123 4567", "en"]])
     }
 
     @Test(arguments: [

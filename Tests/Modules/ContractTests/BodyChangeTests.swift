@@ -115,7 +115,7 @@ struct PackagingTests {
     func reasons() {
         func detail(_ bytes: [UInt8]) -> String {
             do {
-                _ = try BookingRequest.read(bytes)
+                _ = try ReceivedRequest(body: bytes)
                 return ""
             } catch { return error.detail }
         }

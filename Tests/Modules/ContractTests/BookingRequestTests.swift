@@ -16,7 +16,7 @@ import Testing
             """#
         let expected = BookingRequest(
             requestID: "3f0c1c5e-1", passengerName: "Juan Pérez", passengerAge: 9, email: "juan@example.com",
-            destination: "San Andrés", hasPet: true, flightID: "AV9301-2026-12-01",
+            destination: "San Andrés", hasPet: true, hasPromotion: false, flightID: "AV9301-2026-12-01",
             expiresAt: Timestamp("2026-11-21T10:00:00Z"))
         #expect(try BookingRequest.read(body(text)).valid == expected)
         #expect(try BookingRequest.read(JSON.encode(expected)).valid == expected)
@@ -43,15 +43,15 @@ import Testing
             #""\ud800""#, #""٣""#, long("9", 65),
         ] as [String?])
     func unusableRequestIDs(_ raw: String?) {
-        let error = #expect(throws: Unreadable.self) { try BookingRequest.read(requestBody(["request_id": raw])) }
+        let error = #expect(throws: Unreadable.self) { try ReceivedRequest(body: requestBody(["request_id": raw])) }
         #expect(error?.reason == .noRequestID)
-        let cancel = #expect(throws: Unreadable.self) { try BookingCancel.read(requestBody(["request_id": raw])) }
-        #expect(cancel?.reason == .noRequestID)
+        let cancel = #expect(throws: CommandError.self) { try BookingCancel.read(requestBody(["request_id": raw])) }
+        #expect(cancel == error.map(CommandError.unreadable))
     }
 
     @Test(arguments: ["[]", "", "null", "{", #"{"request_id":"r",}"#])
     func unreadableBodies(_ text: String) {
-        let error = #expect(throws: Unreadable.self) { try BookingRequest.read(body(text)) }
+        let error = #expect(throws: Unreadable.self) { try ReceivedRequest(body: body(text)) }
         #expect(error?.reason == .notJSONObject)
     }
 
@@ -67,7 +67,7 @@ import Testing
         ("destination", long("𝒥", 100)), ("destination", long("e\u{301}", 50)), ("has_pet", "true"),
         ("has_pet", "false"), ("has_promotion", "true"), ("flight_id", #""x""#), ("flight_id", long("é", 100)),
         ("expires_at", #""2026-11-21T10:00:00Z""#), ("expires_at", #""2026-11-21t10:00:00.123456-05:00""#),
-        ("unknown", #"[{"x":1e400,"y":"\ud800"}]"#),
+        ("x_unknown", #"[{"x":1e400,"y":"\ud800"}]"#),
     ])
     func validFields(_ field: String, _ raw: String) throws {
         _ = try validRequest([field: raw])

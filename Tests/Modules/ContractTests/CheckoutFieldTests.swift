@@ -12,11 +12,13 @@ import Testing
         #expect(try validRequest().contentHash == request.contentHash)
     }
 
-    @Test("an unusable phone number or language is ignored", arguments: ["phone", "language"])
-    func ignored(field: String) throws {
-        for value in ["7", "{}", #"" ""#, #""a\u0000""#, json(String(repeating: "1", count: 33))] {
-            #expect(try validRequest([field: value]) == validRequest(), "\(value)")
+    @Test(
+        "an unusable phone number or language is invalid, and a blank one is absent", arguments: ["phone", "language"])
+    func unusable(field: String) throws {
+        for value in ["7", "{}", #""a\u0000""#, json(String(repeating: "1", count: 33))] {
+            #expect(try invalidRequest([field: value]).problems.map(\.field) == [field], "\(value)")
         }
+        for value in [#""""#, #"" ""#] { #expect(try validRequest([field: value]) == validRequest()) }
     }
 
     @Test("an unusable price or hold makes the request invalid")
@@ -25,18 +27,17 @@ import Testing
         #expect(request.problems.map(\.field) == ["expected_total", "hold_id"])
     }
 
-    @Test("a required flight is reported once if it is missing or invalid", arguments: ["null", "7", #""A""#])
-    func requiredFlight(flight: String) throws {
-        var request = try BookingRequest.read(requestBody(["flight_id": flight]))
-        request.requireFlight()
-        let isValid = flight == #""A""#
-        #expect(request.problems.map(\.field) == (isValid ? [] : ["flight_id"]))
-        #expect((request.valid != nil) == isValid)
-    }
-
-    @Test("a change may set only the language, but not only an unusable language")
-    func change() throws {
-        #expect(try BookingChange.read(body(#"{"request_id": "r", "language": "es_CO"}"#)).language == "es")
-        #expect(throws: CommandError.self) { try BookingChange.read(body(#"{"request_id": "r", "language": "fr"}"#)) }
+    @Test("a well-formed tag of another language means the installation's language")
+    func otherLanguage() throws {
+        func change(_ tag: String) throws(CommandError) -> BookingChange {
+            try BookingChange.read(body(#"{"request_id": "r", "language": "\#(tag)"}"#))
+        }
+        #expect(try change("es_CO").language == "es")
+        for tag in ["fr", "pt-BR", "zh-Hant-TW"] {
+            #expect(try change(tag).language == PassengerLanguage.ofInstallation)
+        }
+        for text in ["English", "e", "en-", "en,es", "español"] {
+            #expect(throws: CommandError.self) { try change(text) }
+        }
     }
 }

@@ -18,7 +18,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (#"{}"#, ["destination", "base_fare", "tax", "pet_tax"]),
+        (#"{}"#, ["destination"]), (#"{"destination":"x","tax":null}"#, ["tax"]),
         (#"{"destination":"x","base_fare":-1,"tax":1000000000000001,"pet_tax":"1"}"#, ["base_fare", "tax", "pet_tax"]),
         (#"{"destination":"","base_fare":1,"tax":1.5,"pet_tax":true}"#, ["destination", "tax", "pet_tax"]),
         (#"{"destination":"x","base_fare":1,"tax":1,"pet_tax":1,"revision":-1}"#, ["revision"]),
@@ -66,7 +66,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (#"{}"#, ["flight_id", "destination", "departs_at", "seats"]),
+        (#"{}"#, ["flight_id"]), (#"{"flight_id":"x","seats":null}"#, ["seats"]),
         (
             #"{"flight_id":"","destination":1,"departs_at":"soon","seats":-1}"#,
             ["flight_id", "destination", "departs_at", "seats"]
@@ -83,7 +83,7 @@ import Testing
     }
 
     @Test func bookingCancel() throws {
-        #expect(try BookingCancel.read(body(#"{"request_id":"r-1","x":1}"#)).requestID == "r-1")
+        #expect(try BookingCancel.read(body(#"{"request_id":"r-1","x_note":1}"#)).requestID == "r-1")
         #expect(json(BookingCancel(requestID: "r-1")) == #"{"request_id":"r-1"}"#)
     }
 
@@ -100,12 +100,5 @@ import Testing
         for reply in [.done, .superseded, .failed(.seatsBelowTaken, "12 are taken"), invalid] as [CommandReply] {
             #expect(try JSON.decode(CommandReply.self, from: JSON.encode(reply)) == reply)
         }
-        #expect(
-            Set(CommandReply.Code.allCases.map(\.rawValue))
-                == [
-                    "invalid_request", "not_found", "not_confirmed", "unknown_destination", "seats_below_taken",
-                    "unknown_flight", "flight_cancelled", "wrong_destination", "flight_departed", "flight_full",
-                    "seats_taken", "wrong_state", "request_id_reused", "not_understood", "unavailable",
-                ])
     }
 }

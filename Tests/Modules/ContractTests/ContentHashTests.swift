@@ -31,7 +31,7 @@ import Testing
         arguments: [
             ["request_id": #""another""#], ["passenger_age": "9.0"], ["passenger_age": "0.9e1"],
             ["email": #"" JUAN@Example.com ""#], ["has_pet": "false"], ["has_pet": "null", "flight_id": "null"],
-            ["unknown": "1"], ["destination": #""San Andre\u0301s""#], ["passenger_name": #""Juan P\u00e9rez""#],
+            ["x_unknown": "1"], ["destination": #""San Andre\u0301s""#], ["passenger_name": #""Juan P\u00e9rez""#],
         ] as [[String: String?]])
     func equivalentRequestsHaveSameHash(_ replaced: [String: String?]) throws {
         #expect(try validRequest(replaced).contentHash == validRequest().contentHash)

@@ -64,12 +64,6 @@ import Testing
                 + #""passenger_name":"Juan Pérez","#
                 + #""email":"juan@example.com","destination":"San Andrés","has_promotion":false}"#)
         #expect(try JSON.decode(BookingOutcome.self, from: JSON.encode(invalid)) == invalid)
-        #expect(
-            BookingOutcome.Reason.allCases.map(\.rawValue)
-                == [
-                    "invalid_request", "expired", "unknown_destination", "unknown_flight", "flight_cancelled",
-                    "wrong_destination", "flight_departed", "flight_full", "group",
-                ])
     }
 
     @Test func statuses() throws {

@@ -34,7 +34,7 @@ import Testing
     func laterStep() throws {
         let body = Array(#"{"steps": [{"at": "2026-11-21T10:00:00.000Z", "step": "boarded", "gate": 7}]}"#.utf8)
         let step = try #require(try JSON.decode(BookingHistory.self, from: body).steps.first)
-        #expect(step.step == nil && step.rawStep == "boarded")
+        #expect(step.step == "boarded")
     }
 
     private func rewritten<Message: Codable>(_ body: [UInt8], as type: Message.Type) throws -> [UInt8] {

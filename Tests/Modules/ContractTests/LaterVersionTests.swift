@@ -19,15 +19,15 @@ struct LaterVersionTests {
         sent.problems = [Problem(field: "email", problem: "is blocked", code: .malformed)]
         let text = json(sent).replacing("expired", with: "no_visa").replacing("malformed", with: "blocked")
         let outcome = try read(text, as: BookingOutcome.self)
-        #expect(outcome.reason == nil && outcome.rawReason == "no_visa")
-        #expect(outcome.problems?.map(\.code) == [nil] && outcome.problems?.map(\.rawCode) == ["blocked"])
+        #expect(outcome.reason == "no_visa")
+        #expect(outcome.problems?.map(\.code) == ["blocked"])
     }
 
     @Test("are read in a refusal, which is still decoded as a refusal")
     func refusal() throws {
         let text = #"{"ok":false,"code":"on_strike","detail":"until Monday"}"#
         let reply = try read(text, as: CommandReply.self)
-        #expect(!reply.ok && reply.code == nil && reply.rawCode == "on_strike")
+        #expect(!reply.ok && reply.code == "on_strike")
         guard case .failed(reply) = try JSON.decode(Answer<Quote>.self, from: body(text)) else {
             throw TestFailure(text)
         }
@@ -38,7 +38,7 @@ struct LaterVersionTests {
         let price = Price.of(baseFare: 1, tax: 0, petTax: 0, hasPet: false, hasPromotion: false)
         let text = json(Quote(destination: "Cali", price: price, flightID: "F1", reason: .flightFull))
         let quote = try read(text.replacing("flight_full", with: "no_pets"), as: Quote.self)
-        #expect(quote.reason == .invalidRequest && quote.rawReason == "no_pets")
+        #expect(quote.reason == "no_pets")
     }
 
     @Test("are read in a change, a group's reply and a comment")
@@ -46,10 +46,10 @@ struct LaterVersionTests {
         let changed = BookingChanged(
             .sample(1), at: .now, departsAt: nil, change: 1, reason: .requested, before: .init())
         #expect(
-            try read(json(changed).replacing("requested", with: "upgraded"), as: BookingChanged.self).rawReason
+            try read(json(changed).replacing("requested", with: "upgraded"), as: BookingChanged.self).reason
                 == "upgraded")
         let group = #"{"group_id":"g","bookings":[{"request_id":"r","status":"rejected","reason":"no_visa"}]}"#
-        #expect(try read(group, as: GroupAnswer.self).bookings.map(\.rawReason) == ["no_visa"])
+        #expect(try read(group, as: GroupAnswer.self).bookings.map(\.reason) == ["no_visa"])
         let line = CommentLine(
             requestID: "r", destination: "Cali", at: .now, text: "", rating: nil, sentiment: .neutral, topics: [.staff])
         let comment = try read(json(line).replacing(#"["staff"]"#, with: #"["wifi","staff"]"#), as: CommentLine.self)

@@ -45,8 +45,13 @@ import Testing
         ] as [(String, [String]?)])
     func forecastQueries(_ text: String, _ fields: [String]?) {
         #expect(problems { () throws(CommandError) in try ForecastQuery.read(body(text)) } == fields)
-        let isPage = fields?.contains("after") != true
-        #expect(problems { () throws(CommandError) in try AdviceQuery.read(body(text)) } == (isPage ? nil : ["after"]))
+    }
+
+    @Test(
+        arguments: [("{}", nil), (#"{"after":"100"}"#, nil), (#"{"after":1,"days":7}"#, ["after", "days"])]
+            as [(String, [String]?)])
+    func adviceQueries(_ text: String, _ fields: [String]?) {
+        #expect(problems { () throws(CommandError) in try AdviceQuery.read(body(text)) } == fields)
     }
 
     @Test func filteredReportQueries() throws {

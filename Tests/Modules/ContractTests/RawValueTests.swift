@@ -1,4 +1,3 @@
-import CarameloClient
 import CarameloContract
 import CarameloSupport
 import Foundation
@@ -6,28 +5,22 @@ import Testing
 
 @Suite("The library's constants for reasons and codes")
 struct RawValueTests {
-    private let reasons = [
-        RawReason.invalidRequest, RawReason.expired, RawReason.unknownDestination, RawReason.unknownFlight,
-        RawReason.flightCancelled, RawReason.wrongDestination, RawReason.flightDeparted, RawReason.flightFull,
-        RawReason.saleClosed, RawReason.priceChanged, RawReason.group, RawReason.exchanged, RawReason.requested,
-        RawReason.flightRescheduled,
-    ]
-    private let codes = [
-        RawCode.invalidRequest, RawCode.notFound, RawCode.notConfirmed, RawCode.requestIDReused, RawCode.erased,
-        RawCode.unknownDestination, RawCode.unknownFlight, RawCode.flightCancelled, RawCode.wrongDestination,
-        RawCode.flightDeparted, RawCode.flightFull, RawCode.wrongOrigin, RawCode.saleClosed, RawCode.priceChanged,
-        RawCode.tooManyHolds, RawCode.seatsBelowTaken, RawCode.seatsTaken, RawCode.notUnderstood, RawCode.unavailable,
-        RawCode.wrongState,
-    ]
-
-    @Test("each reason in the schemas has exactly one constant")
+    @Test("each reason in the schemas has a constant")
     func allReasons() throws {
-        #expect(try published("reason").sorted() == reasons.sorted())
+        let files = ["Events/BookingOutcome+Reason.swift", "Events/BookingChanged.swift"]
+        #expect(try published("reason") == constants(in: files))
     }
 
-    @Test("each code in the schemas has exactly one constant, or is the code of a problem")
+    @Test("each code in the schemas has a constant")
     func allCodes() throws {
-        #expect(try published("code").sorted() == (codes + Problem.Code.allCases.map(\.rawValue)).sorted())
+        #expect(
+            try published("code") == constants(in: ["Commands/CommandReply+Code.swift", "Validation/Problems.swift"]))
+    }
+
+    /// The values of the public constants in source files, because a struct's constants cannot be enumerated.
+    private func constants(in files: [String]) throws -> Set<String> {
+        let sources = try files.map { try String(contentsOf: projectFile("Shared/Contract/" + $0), encoding: .utf8) }
+        return Set(sources.joined().matches(of: /public static let \w+: Self = "(\w+)"/).map { String($0.1) })
     }
 
     /// The values that any schema lists for a field.

@@ -9,14 +9,14 @@ struct SpellingTests {
         arguments: ["hasPet", "HasPet", "HAS_PET", "has-pet", "Has Pet", "has.pet"])
     func spelling(name: String) throws {
         let request = try BookingRequest.read(requestBody([name: "true"]))
-        #expect(request.valid?.hasPet == true && request.ignored.isEmpty)
+        #expect(request.valid?.hasPet == true)
         #expect(try request.contentHash == validRequest(["has_pet": "true"]).contentHash)
     }
 
-    @Test("the exact name wins, even if its value is null", arguments: ["false", "null"])
+    @Test("a second spelling beside the exact name is unknown", arguments: ["false", "null"])
     func exact(value: String) throws {
         let request = try BookingRequest.read(requestBody(["has_pet": value, "hasPet": "true", "has_pett": "true"]))
-        #expect(request.valid?.hasPet == false && request.ignored == ["hasPet", "has_pett"])
+        #expect(request.problems.map(\.field) == ["hasPet", "has_pett"])
     }
 
     @Test("two alternative spellings must agree")
@@ -26,10 +26,10 @@ struct SpellingTests {
             let problems = try invalidRequest(["hasPet": "true", "HasPet": other]).problems
             #expect(problems.map(\.field) == ["has_pet"] && problems.first?.code == .notAllowed)
         }
-        let error = #expect(throws: Unreadable.self) {
+        let error = #expect(throws: CommandError.self) {
             try BookingCancel.read(body(#"{"requestId": "a", "RequestID": "b"}"#))
         }
-        #expect(error?.detail == "request_id appears in several spellings, with different values")
+        #expect(error?.reply.detail == "request_id appears in several spellings, with different values")
     }
 
     @Test("an invalid value in an alternative spelling is reported under the exact name")
@@ -47,7 +47,9 @@ struct SpellingTests {
         let amounts = #""confirmedAt": "2020-01-01T00:00:00Z", "baseFare": 9, "Discount": 0, "Tax": 1, "petTax": 2"#
         #expect(try BookingRecord.read(body(#"{"requestId": "a", \#(member), \#(amounts)}"#)).price.total == 12)
         #expect(try QuoteRequest.read(body("{\(member)}")) == QuoteRequest(destination: "Cali", hasPet: true))
-        #expect(try AlikeQuery.read(body(#"{"Rows": [{\#(member)}]}"#)).rows.map(\.email) == ["a@b"])
+        #expect(
+            try AlikeQuery.read(body(#"{"Rows": [{\#(member.replacing(#", "hasPet": true"#, with: ""))}]}"#)).rows.map(
+                \.email) == ["a@b"])
         #expect(try BookingCancel.read(body(#"{"request-id": "a"}"#)).requestID == "a")
         #expect(try FlightCancel.read(body(#"{"flightId": "a", "moveTo": "b"}"#)).moveTo == "b")
         #expect(try ReportQuery.read(body(#"{"From": "2026-01-01", "TO": "2026-01-02"}"#)).to == Day("2026-01-02"))
@@ -63,23 +65,40 @@ struct SpellingTests {
             #"{"requestId": "e", "payload": {"request_id": "a", "destination": "Cali"}}"#,
         ])
     func envelope(text: String) {
-        #expect(throws: Unreadable.self) { try BookingRequest.read(body(text)) }
-        #expect(throws: Unreadable.self) { try BookingCancel.read(body(text)) }
+        #expect(throws: CommandError.self) { try BookingRequest.read(body(text)) }
+        #expect(throws: CommandError.self) { try BookingCancel.read(body(text)) }
     }
 
     @Test("a request with the sender's metadata object is not mistaken for an envelope")
     func metadata() throws {
-        let request = try validRequest(["request_id": nil, "requestId": #""a""#, "trace": #"{"request_id": "t"}"#])
-        #expect(request.requestID == "a")
+        let request = try invalidRequest(["request_id": nil, "requestId": #""a""#, "trace": #"{"request_id": "t"}"#])
+        #expect(request.requestID == "a" && request.problems.map(\.field) == ["trace"])
     }
 
-    @Test("the ignored names are limited so that the reply fits into a message")
-    func bounded() {
-        let names = (0..<5_000).map { "\($0)" + String(repeating: "\u{1}", count: 500) }
-        let reply = CommandReply.done.ignoring(names)
-        #expect(reply.ignored?.count == 20 && JSON.encode(reply).count < 8_000)
-        #expect(CustomerForgotten(email: "a@b", bookings: 1, ignored: names).ignored == reply.ignored)
-        #expect(json(CustomerForgotten(email: "a@b", bookings: 1)) == #"{"email":"a@b","bookings":1}"#)
+    @Test("the unknown names are limited so that the reply fits into a message, and can be stored")
+    func bounded() throws {
+        let names = (0..<100).map { "\($0)" + String(repeating: "\\u0000", count: 70) }
+        let problems = try invalidRequest(Dictionary(uniqueKeysWithValues: names.map { ($0, "1") })).problems
+        #expect(problems.count == 20 && JSON.encode(CommandReply.invalid(problems)).count < 16_000)
+        #expect(!problems.contains { $0.field.utf8.contains(0) })
+    }
+
+    @Test(
+        "the problem of an unknown field names the nearest known field",
+        arguments: [
+            ("pet", "has_pet"), ("flight", "flight_id"), ("emial", "email"), ("promo", "has_promotion"),
+            ("name", "passenger_name"), ("age", "passenger_age"), ("total", "expected_total"), ("lang", "language"),
+            ("telephone", "phone"), ("holdRef", "hold_id"),
+        ])
+    func nearest(name: String, field: String) throws {
+        let problem = try #require(try invalidRequest([name: "true"]).problems.first)
+        #expect(problem.field == name && problem.problem.hasSuffix(" " + field))
+    }
+
+    @Test(
+        "a reserved name never gets a meaning", arguments: ["_has_pet", "x_has_pet", "$hasPet", "@has_pet", "_preview"])
+    func reserved(name: String) throws {
+        #expect(try validRequest([name: "true"]) == validRequest())
     }
 
     @Test("a dead letter's diagnosis names alternative spellings only if the message type refuses them")

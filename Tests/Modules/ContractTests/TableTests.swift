@@ -32,7 +32,8 @@ import Testing
         let published = try #require(try read("schemas/\(message).json")["properties"]?.object?.names)
         #expect(Set(names + (names.contains("preview") ? ["dry_run"] : [])) == Set(published))
         // TripChange stores its fields in a BookingChange, whose table is checked here.
-        if type != TripChange.self { #expect(names.count == Mirror(reflecting: Message()).children.count) }
+        let properties = Mirror(reflecting: Message()).children.filter { $0.label != "problems" }
+        if type != TripChange.self { #expect(names.count == properties.count) }
         let examples = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path + "/examples")
             .filter { $0.hasPrefix(message + ".") && !$0.contains(".answer.") }
         #expect(examples.count >= 2)
@@ -40,7 +41,7 @@ import Testing
             var fields = Fields(try read("examples/\(example)"))
             let first = Message(&fields)
             var again = try Fields.of(JSON.encode(first))
-            #expect(fields.problems == [] && Message(&again) == first, "\(example)")
+            #expect(fields.problems == [] && JSON.encode(Message(&again)) == JSON.encode(first), "\(example)")
         }
     }
 

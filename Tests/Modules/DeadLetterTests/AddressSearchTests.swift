@@ -122,8 +122,7 @@ struct AddressSearchTests {
     @Test("truncates the lists of a reply to fit into a message, and names the truncated lists")
     func cut() throws {
         let ids = (1000..<1250).map { String(repeating: "x", count: 60) + "\($0)" }
-        let ignored = (10..<40).map { "\($0)" + String(repeating: "\u{1}", count: 64) }
-        var person = CustomerForgotten(email: "ana@example.com", bookings: 250, ignored: ignored)
+        var person = CustomerForgotten(email: "ana@example.com", bookings: 250)
         person.upcoming = ids
         person.pending = ids
         let long = try JSON.object(JSON.encode(ErasureReply(person, letters: (0..<1_500).map { LetterID(bits: $0) })))

@@ -67,9 +67,9 @@ struct FlightTextTests {
         #expect(!mail.text.lowercased().contains("juan"))
     }
 
-    @Test("A rejection names a flight only if it is registered", arguments: BookingOutcome.Reason.allCases)
+    @Test("A rejection names a flight only if it is registered", arguments: BookingOutcome.Reason.rejections)
     func rejections(_ reason: BookingOutcome.Reason) throws {
-        let isKnown = [.flightCancelled, .wrongDestination, .flightDeparted, .flightFull].contains(reason)
+        let isKnown = ![.invalidRequest, .expired, .unknownDestination, .unknownFlight, .group].contains(reason)
         #expect(try text(.outcome(rejected(reason).on("example.net"))).text.contains("example.net") == isKnown)
     }
 

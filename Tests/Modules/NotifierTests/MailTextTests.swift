@@ -103,7 +103,15 @@ struct MailTextTests {
                 """)
     }
 
-    @Test("Every rejection states its reason", arguments: BookingOutcome.Reason.allCases)
+    @Test("A rejection never quotes the name of a field")
+    func fieldNames() throws {
+        var outcome = rejected(.invalidRequest)
+        outcome.problems = ["pet_kind", "hold_id"].map { Problem(field: $0, problem: "is wrong", code: .notAllowed) }
+        let text = try mail(.outcome(outcome)).text
+        #expect(!text.contains("pet_kind") && !text.contains("hold_id") && text.contains("tiene un error"))
+    }
+
+    @Test("Every rejection states its reason", arguments: BookingOutcome.Reason.rejections)
     func rejections(_ reason: BookingOutcome.Reason) throws {
         let problems = [Problem(field: "passenger_age", problem: "must be an integer from 0 to 130", code: .outOfRange)]
         let outcome = rejected(reason, problems: reason == .invalidRequest ? problems : nil)

@@ -31,7 +31,7 @@ struct NotificationTests {
     @Test("A reason from a later version causes a dead letter instead of a mail")
     func laterReason() async throws {
         var outcome = rejected(.expired)
-        outcome.rawReason = "no_visa"
+        outcome.reason = "no_visa"
         let change = BookingChanged(
             confirmed(), at: dawn, departsAt: nil, change: 1, reason: .requested, before: .init())
         let body = String(decoding: JSON.encode(change), as: UTF8.self).replacing("requested", with: "upgraded")

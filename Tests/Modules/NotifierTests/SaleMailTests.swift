@@ -33,8 +33,8 @@ struct SaleMailTests {
     @Test("explain a closed sale, and are not sent for a changed price")
     func rejections() async throws {
         var (closed, repriced) = (rejected(.flightFull), rejected(.flightFull))
-        closed.rawReason = "sale_closed"
-        repriced.rawReason = "price_changed"
+        closed.reason = "sale_closed"
+        repriced.reason = "price_changed"
         let mails = try await mails(for: delivery(repriced), delivery(closed))
         #expect(mails.map { $0.parts[0].text.contains("ya no está a la venta") } == [true])
     }

@@ -29,7 +29,7 @@ struct UrgencyTests {
     func sorting() async throws {
         let moved = booked.on("AV2")
         let urgent: [any Event] = [
-            booked.seatLost.forServices, booked.change(to: moved, .flightCancelled),
+            booked.seatLost, booked.change(to: moved, .flightCancelled),
             booked.change(to: booked.on("AV1", hours: 1), .flightRescheduled),
         ]
         for event in urgent { #expect(try await targets(of: event) == ["notifier.resends"]) }

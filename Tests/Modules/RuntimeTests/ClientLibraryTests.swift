@@ -49,7 +49,7 @@ struct ClientLibraryTests {
             """
         for task in ["[[], \(request), \(embed)]", "[[\(request)], {}, \(embed)]", firstProtocol] {
             let received = try routes.bookingRequest.received(task)
-            #expect(received.message.valid?.passengerName == "Ana Pérez" && received.ignored.isEmpty)
+            #expect(received.message.valid?.passengerName == "Ana Pérez")
         }
         #expect(try routes.queryDestinations.received("[[], {}, \(embed)]").message == DestinationsQuery())
     }
@@ -62,7 +62,7 @@ struct ClientLibraryTests {
             ([0x00, 0x53, 0x77, 0xA0, 0x8A], #"{"request_id": "proton-bytes", \#(passenger)}"#),
             (
                 [0x00, 0x53, 0x77, 0xB1, 0x00, 0x00, 0x01, 0x5D],
-                #"{"request_id": "proton-long", \#(passenger), "note": "\#(note)"}"#
+                #"{"request_id": "proton-long", \#(passenger), "x_nb": "\#(note)"}"#
             ),
         ]
         for (head, text) in bodies {

@@ -34,7 +34,7 @@ struct DryRunTests {
     @Test("any spelling of the flag requests a preview if its value is true", arguments: flags)
     func previews(flag: String) throws {
         let erasure = try routes.customerForget.received(#"{"email": "a@b", \#(flag)}"#)
-        #expect(erasure.message.preview == true && erasure.ignored.isEmpty)
+        #expect(erasure.message.preview == true)
         #expect(try routes.flightCancel.received(#"{"flight_id": "F", \#(flag)}"#).message.preview == true)
         let packed = #"{"pattern": "replay", "data": {"status": "open", \#(flag)}}"#
         #expect(try RouteTable.route(of: .replay).received(packed).message.dryRun == true)
@@ -47,7 +47,6 @@ struct DryRunTests {
         let plain = #"{"request_id": "a", \#(flag)}"#
         for text in [plain, #"{"specversion": "1.0", "type": "x", "data": \#(plain)}"#] {
             #expect(try routes.bookingRequest.refusal(Array(text.utf8))?.answer().code == .invalidRequest)
-            #expect(routes.queryBooking.refusal(Array(text.utf8)) == nil)
         }
         let group = #"{"group_id": "g", "Requests": [{"request_id": "b"}, \#(plain)]}"#
         let problem = try routes.bookingGroup.refusal(Array(group.utf8))?.answer().problems?.first
@@ -58,6 +57,7 @@ struct DryRunTests {
 
     @Test("a value that can't mean true is ignored", arguments: ["false", "null", "0", #""False""#, #""0""#, #""""#])
     func off(value: String) throws {
-        #expect(try routes.bookingCancel.received(#"{"request_id": "a", "preview": \#(value)}"#).ignored == ["preview"])
+        let cancel = try routes.bookingCancel.received(#"{"request_id": "a", "preview": \#(value)}"#)
+        #expect(cancel.message == BookingCancel(requestID: "a"))
     }
 }

@@ -12,14 +12,15 @@ struct WaitingRepliesTests {
     {
         let reply = Reply(
             to: address, correlationID: "\(number)", type: "answer", body: Array(repeating: 0, count: bytes))
-        return waiting.add(reply.publication(by: "test"))
+        let added = waiting.add(.init(publication: reply.publication(by: "test")))
+        return (added.isFirst, added.dropped.count)
     }
 
     private mutating func sendAll(to address: String) -> [String?] {
         var sent: [String?] = []
         while let batch = waiting.nextBatch(for: address) {
             #expect(batch.count <= ChannelPoolRole.maxRoundSize)
-            sent += batch.map(\.message.correlationID)
+            sent += batch.map(\.publication.message.correlationID)
             waiting.finish(batch)
         }
         return sent

@@ -15,11 +15,11 @@ struct BreakdownTests {
     private func rejection(_ number: Int, _ reason: String?, by publisher: String = "shop") -> BookingOutcome {
         var outcome = BookingOutcome(
             status: .rejected, requestID: "order-\(number)", bookingNumber: number, occurredAt: time)
-        outcome.rawReason = reason
+        outcome.reason = reason.map(BookingOutcome.Reason.init(rawValue:))
         outcome.publisher = publisher
         outcome.destination = reason == "unknown_destination" ? nil : "Cali"
         outcome.groupID = reason == "group" ? "family" : nil
-        return outcome.forServices
+        return outcome
     }
 
     private func sale(_ number: Int, by publisher: String?, daysAgo: Int = 0, to destination: String = "Cali")
@@ -38,7 +38,7 @@ struct BreakdownTests {
     @Test("count each reason once, from events and from a rebuild alike", arguments: [true, false])
     func reasons(isRebuild: Bool) async throws {
         let stats = try await StatsHarness()
-        let reasons = BookingOutcome.Reason.allCases.map(\.rawValue) + ["sale_closed", "price_changed"]
+        let reasons = BookingOutcome.Reason.rejections.map(\.rawValue)
         let outcomes = (reasons + ["flight_full"]).enumerated().map { rejection($0 + 1, $1) }
         let stored = try await stats.redis.command("HGET", "stats:control", "generation").int
         let part = RebuildBookings(generation: try #require(stored), part: 0, outcomes: outcomes)

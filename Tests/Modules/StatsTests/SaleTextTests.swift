@@ -6,11 +6,10 @@ import Testing
 
 @Suite("The texts for refused sales and contact details") struct SaleTextTests {
     @Test func everyRefusalHasAText() {
-        for reason in SaleRefusal.allCases.map(\.rawValue) {
-            #expect(
-                LocalizedText(reason: reason)(in: .english) != LocalizedText(reason: reason)(in: .spanish), "\(reason)")
+        for reason in BookingOutcome.Reason.rejections + [.exchanged] {
+            #expect(reason.phrase(in: .english) != reason.phrase(in: .spanish), "\(reason)")
         }
-        #expect(LocalizedText(reason: "no_visa")(in: .spanish) == "no_visa")
+        #expect(BookingOutcome.Reason(rawValue: "no_visa").phrase(in: .spanish) == "no_visa")
     }
 
     @Test func aHistoryShowsPhoneAndLanguage() throws {

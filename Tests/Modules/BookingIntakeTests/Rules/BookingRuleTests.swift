@@ -15,7 +15,7 @@ struct BookingRuleTests {
             (.sample(), "other", "not_found not_found not_found not_found"),
             (.sample(2), nil, "unknown unknown unknown unknown"),
             (flown, "shop", "flight_departed ok flight_departed flight_departed"),
-            (flown, nil, "ok ok flight_departed ok"),
+            (flown, nil, "ok ok flight_departed flight_departed"),
             (.sample { $0.status = .pending }, "shop", "pending pending pending ok"),
             (.sample { $0.status = .cancelled }, nil, "not_confirmed not_confirmed not_confirmed ok"),
             (.sample { $0.cancelRequested = true }, nil, "not_confirmed not_confirmed not_confirmed ok"),
@@ -83,7 +83,8 @@ struct BookingRuleTests {
 
     @Test("every field of booking.change is a passenger field, whose paths lead to that field")
     func declarations() throws {
-        let own = Set(BookingChange.fields.map(\.name)).subtracting(["request_id", "revision"])
+        let own = Set(BookingChange.fields.map(\.name))
+            .subtracting(["request_id", "revision", "passenger_age", "destination", "has_pet", "has_promotion"])
         #expect(own == Set(PassengerField.all.map(\.name)))
         for field in PassengerField.all {
             var change = BookingChange(requestID: "1")

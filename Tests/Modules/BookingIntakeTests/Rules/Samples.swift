@@ -55,8 +55,8 @@ func decisionCode(_ rule: () throws -> Void) -> String {
         switch error as? DecisionError {
         case .unknown: return "unknown"
         case .pending: return "pending"
-        case .refused(let reply), .nothingToDo(let reply): return reply.rawCode ?? ""
-        case nil: return (error as? CommandReply)?.rawCode ?? "\(error)"
+        case .refused(let reply), .nothingToDo(let reply): return reply.code?.rawValue ?? ""
+        case nil: return (error as? CommandReply)?.code?.rawValue ?? "\(error)"
         }
     }
 }

@@ -14,7 +14,9 @@ struct SeatRuleTests {
             ([(nil, nil, 1_100)], ["1100"], 0),
             ([("A", nil, nil)], ["2100"], 1),
             ([("A", "unknown", 2_100)], ["2100"], 1),
-            ([("A", "cart", 600), ("A", "cart", nil)], ["600", "2100"], 2),
+            ([("A", "unknown", nil)], ["invalid_request"], 0),
+            ([("A", "cart", 600), ("A", "cart", 2_100)], ["600", "2100"], 2),
+            ([("A", "cart", 600), ("A", "cart", nil)], ["group", "price_changed"], 0),
             ([("A", nil, nil), ("A", nil, nil)], ["group", "flight_full"], 0),
             ([("A", "cart", nil), ("A", nil, 600)], ["group", "price_changed"], 0),
         ]
@@ -25,13 +27,13 @@ struct SeatRuleTests {
             sale.holds[key] = HeldSeats(fare: FareAmounts(baseFare: 500, tax: 100, petTax: 0), departsAt: nil, seats: 1)
             let requests = party.enumerated().map { number, member in
                 let booking = Booking.sample(number, on: member.flight) {
-                    ($0.status, $0.promisedTotal) = (.pending, member.total)
+                    ($0.status, $0.promisedTotal, $0.passengerAge) = (.pending, member.total, 30 + number)
                 }
                 return Sale.Request(booking: booking, holdID: member.hold)
             }
             sale.decide(requests)
             let results = party.indices.map {
-                sale.rejections[$0]?.reason ?? "\(sale.prices[$0]?.price.total ?? 1_100)"
+                sale.rejections[$0]?.reason?.rawValue ?? "\(sale.prices[$0]?.price.total ?? 1_100)"
             }
             #expect(results == expected)
             #expect(sale.seats["A"]?.taken == 7 + taken)

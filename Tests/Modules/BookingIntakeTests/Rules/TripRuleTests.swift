@@ -28,14 +28,14 @@ struct TripRuleTests {
             (.sample { $0.isErased = true }, "erased ok ok"),
             (
                 .sample { $0.schedule = Schedule(departsAt: noon, arrivesAt: nil, origin: nil) },
-                "flight_departed flight_departed ok"
+                "flight_departed flight_departed flight_departed"
             ),
         ]
         for (booking, expected) in table {
             var state = Reservations([booking])
             let codes = [
                 decisionCode { _ = try state.exchange(exchange(), by: nil) },
-                decisionCode { try state.cancel([booking], as: .cancelUnflown, by: nil) },
+                decisionCode { try state.cancel([booking], by: nil) },
                 decisionCode { try state.cancel(group: [booking], by: nil) },
             ]
             #expect(codes.joined(separator: " ") == expected)
@@ -54,7 +54,7 @@ struct TripRuleTests {
         #expect(successor == (action == .resend ? nil : "2"))
     }
 
-    @Test("a request takes a missing flight, phone number and language from the replaced booking, but no pet")
+    @Test("a request takes a missing flight, phone number, language and pet from the replaced booking")
     func continuation() throws {
         let old = Booking.sample {
             ($0.details.phone, $0.details.language, $0.hasPet) = ("+57 1", "en", true)
@@ -66,7 +66,7 @@ struct TripRuleTests {
         for (sent, expected) in table {
             let request = try Reservations([old]).exchange(sent, by: "shop")[0].request
             let new = try #require(request.valid)
-            #expect([new.flightID, new.phone, new.language] == expected && !new.hasPet)
+            #expect([new.flightID, new.phone, new.language] == expected && new.hasPet)
             #expect(request.contentHash == sent.requests[0].request.contentHash)
         }
     }
@@ -103,9 +103,9 @@ struct TripRuleTests {
     func revisions() throws {
         let bookings = [
             (Booking.sample(1), EarlierEdits()),
-            (.sample(2), EarlierEdits(revisions: Revisions(values: ["flight_id": 1]))),
+            (.sample(2), EarlierEdits(revisions: Revisions(values: ["flight_id": 2]))),
         ]
-        for (revision, fields) in [(1, ["email"]), (2, ["email", "flight_id"])] {
+        for (revision, fields) in [(1, ["email"]), (3, ["email", "flight_id"])] {
             var state = Reservations(bookings.map(\.0))
             let command = BookingChange(requestID: "", email: "e@example.com", flightID: "B", revision: revision)
             let changes = try state.change(bookings, as: command, by: nil, move: .rebook)
