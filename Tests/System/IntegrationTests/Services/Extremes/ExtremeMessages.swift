@@ -124,8 +124,13 @@ struct ExtremeMessages {
     /// Previews and dry runs are turned off.
     private static func withMarkedIDs(_ example: [String: Any], key: String) -> [String: Any] {
         var copy = example
+        let isRequest = ["booking.request", "booking.group"].contains(key) && example["passenger_name"] != nil
+        // Other messages schedule flights to the examples' destinations, which then require a flight.
+        if isRequest, !(example["flight_id"] is String) { copy["destination"] = "Santa Marta" }
         for (field, value) in example {
             switch (field, value) {
+            // No such hold exists, so the request would be invalid without its expected total.
+            case ("hold_id", _) where example["passenger_name"] != nil: copy[field] = nil
             case ("preview", _), ("dry_run", _): copy[field] = false
             // The example's values would cause a refusal, regardless of the extreme value in another field.
             case ("expected_total", _): copy[field] = nil
