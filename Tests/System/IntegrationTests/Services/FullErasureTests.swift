@@ -45,7 +45,7 @@ struct FullErasureTests {
             try await eventually("what waited is done") {
                 try await system.bookings("email = '\(address)' AND status = 'confirmed'") == 2
             }
-            #expect(try await system.command("forget \(address)", status: 1).contains("has an upcoming flight"))
+            #expect(try await system.command("forget \(address)", status: 1).contains("add --yes"))
             let again = try await system.command("forget \(address) --yes")
             #expect(again.contains("2 bookings were erased"), "\(again)")
             try await purge(letters, system)
