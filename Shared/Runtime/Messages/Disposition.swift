@@ -47,7 +47,10 @@ extension Disposition {
     package static func reply(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
         var replies = Reply.to(delivery, reply)
         guard let code = reply.code else { return .done(replies: replies) }
-        if replies.isEmpty { return .deadLetter(reason: code.rawValue, detail: reply.detail ?? "") }
+        // The operator who replays a command reads no reply, and must not be told that the replay has succeeded.
+        if replies.isEmpty || delivery.isReplay {
+            return .deadLetter(reason: code.rawValue, detail: reply.detail ?? "", replies: replies)
+        }
         replies[0].deadLetterDetail = reply.detail ?? ""
         return .done(replies: replies)
     }

@@ -31,7 +31,7 @@ struct CatalogTests {
     }
 
     @Test(
-        "the stored revision with other values is a dead letter without reply_to",
+        "the stored revision with other values is refused, and is a dead letter without reply_to",
         arguments: [
             ("destination.set", #""base_fare": 1, "pet_tax": 1, "tax""#),
             ("flight.schedule", #""flight_id": "F", "departs_at": "2100-01-01T00:00:00.123Z", "seats""#),
@@ -47,9 +47,9 @@ struct CatalogTests {
             for (value, revision) in [(1, 5), (1, 5), (2, 4)] {
                 #expect(try await send(value, revision: revision).deadLetterReason == nil)
             }
-            #expect(try await send(2, revision: 5).deadLetterReason == "revision_reused")
+            #expect(try await send(2, revision: 5).deadLetterReason == "invalid_request")
             let answered = try await send(2, revision: 5, replyTo: "answers")
-            #expect(try answered.answer() == .superseded && answered.deadLetterReason == nil)
+            #expect(try answered.answer().problems?.map(\.field) == ["revision"] && answered.deadLetterReason == nil)
         }
     }
 }

@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import CarameloSupport
 import Testing
@@ -56,6 +57,15 @@ struct ValidationTests {
         let body = #"{"request_id": "outer", "pattern": "p", "data": {"request_id": "inner"}}"#
         let refusal = try routes.bookingCancel.refusal(Array(body.utf8))?.answer()
         #expect(refusal?.problems?.map(\.field) == ["pattern", "data"])
+    }
+
+    @Test("a replayed command that is refused is a dead letter again, although it has a reply address")
+    func refusedReplay() throws {
+        var message = SampleMessage("booking.cancel", #"{"request_id": "a", "why": 1}"#)
+        message.attempts = 1
+        message.message.headers[FailureHeader.replay] = .text("r1")
+        let disposition = Disposition.reply(message.delivery(from: "queue"), .failed(.flightDeparted))
+        #expect(disposition.deadLetterReason == "flight_departed" && disposition.replies.count == 1)
     }
 
     @Test("an operation on dead letters refuses the fields of other operations")
