@@ -64,10 +64,11 @@ struct ConfirmationPrompt: ParsableArguments {
 }
 
 extension ConfirmationPrompt {
-    /// Creates the prompt without parsing. The memberwise initializer would only define the option's default.
-    init(isAccepted: Bool) {
-        self.init()
-        yes = isAccepted
+    /// Creates the prompt without parsing. In an initializer, the assignment would only define the option's default.
+    static func accepting(_ isAccepted: Bool) -> Self {
+        var prompt = Self()
+        prompt.yes = isAccepted
+        return prompt
     }
 }
 

@@ -34,7 +34,7 @@ struct Forget: AsyncParsableCommand {
         if !yes, try await send(isPreview: true, isShown: broker.canAsk, by: broker).hasUpcomingFlight {
             let warning =
                 "The person has an upcoming flight. An erased passenger has no name at the gate, and gets no more mails."
-            try ConfirmationPrompt(isAccepted: false).confirm("Erase?", despite: [warning], broker)
+            try ConfirmationPrompt.accepting(false).confirm("Erase?", despite: [warning], broker)
             isAgreed = true
         }
         let report = try await send(isPreview: false, by: broker)

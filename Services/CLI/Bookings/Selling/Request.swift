@@ -94,7 +94,7 @@ struct Request: AsyncParsableCommand {
             "hold_id": hold.map(FieldValue.text),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]
-        try ConfirmationPrompt(isAccepted: confirmation.yes || dryRun).check(address: email, broker)
+        try ConfirmationPrompt.accepting(confirmation.yes || dryRun).check(address: email, broker)
         let (legs, warnings) = try await legs()
         let typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }
