@@ -64,12 +64,8 @@ struct ConfirmationPrompt: ParsableArguments {
 }
 
 extension ConfirmationPrompt {
-    /// Creates the prompt without parsing. In an initializer, the assignment would only define the option's default.
-    static func accepting(_ isAccepted: Bool) -> Self {
-        var prompt = Self()
-        prompt.yes = isAccepted
-        return prompt
-    }
+    /// Creates the prompt for a command that has no `--yes` of this type.
+    static func accepting(_ isAccepted: Bool) throws -> Self { try parse(isAccepted ? ["--yes"] : []) }
 }
 
 extension Broker {

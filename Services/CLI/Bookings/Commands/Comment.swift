@@ -50,7 +50,7 @@ struct Comment: AsyncParsableCommand {
     func run() async throws {
         if let file { return try await CommentFile(path: file, rules: rules(), broker: broker).run() }
         guard let booking, let text else { return }
-        let confirmation = ConfirmationPrompt.accepting(list.yes)
+        let confirmation = try ConfirmationPrompt.accepting(list.yes)
         let target = try await naming.resolve(booking, for: confirmation, broker)
         try confirmation.confirm("Comment on", target, broker)
         let comment = Unvalidated<BookingComment>([
