@@ -34,7 +34,8 @@ class Office:
         output_of("bookings", *arguments, "--timeout", "300", env=self.installation.env)
 
     def register(self, name):
-        self.command("destination", "set", f"{name} {self.tag}", "--base-fare", "200000", "--tax", "0", "--pet-tax", "0")
+        self.command("destination", "set", f"{name} {self.tag}", "--base-fare", "200000", "--tax", "0", "--pet-tax", "0",
+                     "--yes")
 
     def row(self, destination, **values):
         return ANA | {"destination": f"{destination} {self.tag}"} | values

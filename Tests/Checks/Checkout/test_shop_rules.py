@@ -74,14 +74,14 @@ def test_refusal_names_the_field_that_was_sent(shop, field, value):
     assert [problem["field"] for problem in reply["problems"]] == [field]
 
 
-@pytest.mark.parametrize("command", [["cancel", "--yes"], ["trip", "cancel", "--yes"], ["comment"]], ids=" ".join)
-def test_command_without_a_question_reads_digits_as_an_id_on_a_terminal(installation, shop, command):
+@pytest.mark.parametrize("command", [["cancel", "--yes"], ["trip", "cancel", "--yes"], ["comment", "--json"]], ids=" ".join)
+def test_command_without_a_question_refuses_digits_on_a_terminal(installation, shop, command):
     shop.ask("booking.request", request("9000001", destination="Cartagena"))
     stranger = shop.ask("booking.request", request(uuid.uuid4().hex, destination="Cartagena"))
-    arguments = [str(stranger["booking_number"]), *(["Late"] if command == ["comment"] else []), "--timeout", "2"]
+    arguments = [str(stranger["booking_number"]), *(["Late"] if "comment" in command else []), "--timeout", "2"]
     terminal, attached = pty.openpty()
     with open(terminal, "rb"), open(attached, "wb"):
-        assert run("bookings", *command, *arguments, env=installation.env, stdin=attached, stdout=attached, stderr=attached).returncode != 0
+        assert run("bookings", *command, *arguments, env=installation.env, stdin=attached, stdout=attached, stderr=attached).returncode == 64
     assert shop.ask("query.booking", {"request_id": stranger["request_id"]})["status"] == "confirmed"
 
 

@@ -13,6 +13,7 @@ import pytest
 
 from harness import HANG, ROOT, eventually, output_of
 
+from .client import WITHOUT_FLIGHTS
 from .users import connect, logs_in, may, publishing
 
 MANUAL = (ROOT / "docs" / "operating" / "publishers.md").read_text(encoding="utf-8")
@@ -44,8 +45,8 @@ class Shop:
         return re.search(rf"^{self.name}: (\w+)$", self.run(*lines), re.MULTILINE)[1]
 
     def may_book(self, connection, number):
-        body = {"request_id": f"{self.name}.{number}", "passenger_name": "Ana", "passenger_age": 30, "destination": "Cali",
-                "email": f"{self.name}.{number}@example.com"}
+        body = {"request_id": f"{self.name}.{number}", "passenger_name": "Ana", "passenger_age": 30,
+                "destination": WITHOUT_FLIGHTS, "email": f"{self.name}.{number}@example.com"}
         properties = pika.BasicProperties(user_id=self.name, delivery_mode=2)
         return may(connection, lambda channel: channel.basic_publish("bookings", f"booking.request.{self.name}", json.dumps(body), properties))
 

@@ -25,10 +25,11 @@ struct PublisherMonitoringTests {
             // The inbox refuses this cancellation after it has stored it.
             let cancel = message(#"{"request_id": "lost"}"#, login: name, replyTo: "\(name).outcomes")
             try raw.publish(cancel, to: "bookings", key: "booking.cancel.\(name)")
-            try raw.publish(message("no JSON", login: name), to: "bookings", key: "booking.group")
+            try raw.publish(message("no JSON", login: name), to: "bookings", key: "booking.group.\(name)")
             var claimed = message("no JSON", login: nil)
             claimed.appID = "claimed"
-            try raw.publish(claimed, to: "bookings", key: "booking.group")
+            var shared = try RawChannel(system.amqpURL)
+            try shared.publish(claimed, to: "bookings", key: "booking.group")
 
             let expected = [
                 #"messages_total{publisher="\#(name)",routing_key="booking.request"} 2"#,
@@ -56,11 +57,12 @@ struct PublisherMonitoringTests {
         try await TestSystem.with(["booking-intake", "dead-letter"], hasBrokerUsers: false) { system in
             let (name, url) = try await system.addPublisher("shop")
             var raw = try RawChannel(url)
-            try raw.publish(message("verified", login: name), to: "bookings", key: "booking.request")
+            try raw.publish(message("verified", login: name), to: "bookings", key: "booking.request.\(name)")
             var claimed = message("claimed", login: nil)
             claimed.appID = "shop-8"
             claimed.headers = ["user_id": .text("shop-8"), "caramelo-user-id": .text("shop-8")]
-            try raw.publish(claimed, to: "bookings", key: "booking.request")
+            var shared = try RawChannel(system.amqpURL)
+            try shared.publish(claimed, to: "bookings", key: "booking.request")
             try await eventually("both are dead letters") { try await system.deadLetters().count == 2 }
 
             func output(_ arguments: String...) async throws -> String {

@@ -30,7 +30,6 @@ struct ScriptSafetyTests {
                 "\(ana) --flight B --flight A",
                 "flight schedule C --destination Cali --seats 9 --departs 2020-01-01T10:00Z",
                 "destination set cali --base-fare 1000 --tax 10 --pet-tax 1",
-                "destination set Cali --time-zone Europe/Madrid",
             ] {
                 let before = try await system.stored(fingerprint)
                 let stopped = try await system.command("\(line) \(format) \(longTimeout)", status: 1)
