@@ -97,7 +97,7 @@ extension Diagnosis {
     /// The queues in which commands from other programs wait without a time limit.
     private static let commandQueues = Set(
         RouteTable.all.filter { $0.kind == .command && !$0.senders.isEmpty }
-            .flatMap { $0.queues + [$0.named?.queue].compactMap(\.self) }.filter(Topology.isGuarded))
+            .flatMap { $0.queues + [$0.named?.queue, $0.formerQueue].compactMap(\.self) }.filter(Topology.isGuarded))
 
     /// Whether a policy key is harmless for a queue. Length limits can be harmless, because senders retry refused
     /// commands, queries and dead letters. Expired commands may be routed to the dead-letter exchange.
