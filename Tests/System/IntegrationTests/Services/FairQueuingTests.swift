@@ -8,8 +8,8 @@ import Testing
 struct FairQueuingTests {
     private static let backlog = 600
 
-    /// Queues a crawler's searches and then a customer's search while booking-intake is frozen.
-    private func queueSearches(_ system: TestSystem) async throws -> RawChannel {
+    /// Stores flights, and returns a channel that receives the replies.
+    private func prepare(_ system: TestSystem) async throws -> RawChannel {
         _ = try await system.stored(
             """
             WITH added AS (
@@ -19,6 +19,11 @@ struct FairQueuingTests {
             """)
         var raw = try RawChannel(system.amqpURL)
         try raw.listen("answers")
+        return raw
+    }
+
+    /// Queues a crawler's searches and then a customer's search while booking-intake is frozen.
+    private func queueSearches(_ system: TestSystem, on raw: inout RawChannel) throws {
         let intake = system.replicas(of: "booking-intake")[0]
         intake.signal(SIGSTOP)
         defer { intake.signal(SIGCONT) }
@@ -30,24 +35,28 @@ struct FairQueuingTests {
             try raw.publish(search, to: "bookings", key: "query.flights")
         }
         _ = try raw.counts(of: QueueName.lists)
-        return raw
     }
 
     @Test("do not make another publisher's search wait for the whole backlog")
     func otherPublisher() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
-            var raw = try await queueSearches(system)
-            var earlier = 0
-            while try #require(try raw.take(1).first).message.correlationID != "\(Self.backlog)" { earlier += 1 }
-            // In FIFO order, at most two batches of the crawler's searches could finish after the customer's search.
-            #expect(earlier < Self.backlog - 100)
+            var raw = try await prepare(system)
+            // A replica can reorder only the searches that it has received. While a busy broker delivers them no faster
+            // than the replica answers, the backlog stays in the queue, so the searches are repeated.
+            try await eventually("the customer's search overtakes the crawler's searches") {
+                try queueSearches(system, on: &raw)
+                let answered = try raw.take(Self.backlog + 1).map(\.message.correlationID)
+                // In FIFO order, at most two batches of the crawler's searches could finish after the customer's search.
+                return try #require(answered.firstIndex(of: "\(Self.backlog)")) < Self.backlog - 100
+            }
         }
     }
 
     @Test("are requeued when a replica that has prefetched them shuts down")
     func shutdown() async throws {
         try await TestSystem.with(["booking-intake"]) { system in
-            var raw = try await queueSearches(system)
+            var raw = try await prepare(system)
+            try queueSearches(system, on: &raw)
             var answered: Set<String> = []
             while !answered.contains("\(Self.backlog)") {
                 answered.insert(try #require(try raw.take(1).first?.message.correlationID))
