@@ -185,7 +185,8 @@ def policies(queues: dict) -> list:
             "max-length": 1_000_000, "max-length-bytes": 1 << 30, "overflow": "reject-publish", "delivery-limit": DELIVERY_LIMIT}),
         policy("caramelo-work", others, {"delivery-limit": DELIVERY_LIMIT}),
         # It only repeats the broker's default, by a key that is valid for both streams and quorum queues.
-        policy("caramelo-store", ["dead-letter.store", "dead-letter.store.*"], {"queue-leader-locator": "client-local"}),
+        policy("caramelo-store", ["booking-intake.database", "dead-letter.store", "dead-letter.store.*"],
+               {"queue-leader-locator": "client-local"}),
     ]
 
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import Glibc
 
 /// Accepts booking requests, confirms or rejects them, and owns PostgreSQL.
 @main
@@ -29,6 +30,8 @@ struct BookingIntake: AsyncParsableCommand {
     @OptionGroup var maintenance: Maintenance
 
     func run() async {
+        // A maintenance task runs with the settings of a replica, whose port may be in use.
+        if maintenance.isRequested { unsafe setenv("HTTP_PORT", "0", 1) }
         await runService("booking-intake", defaultPort: 8081) { service in
             let url = service.settings.text("DATABASE_URL", default: "postgres://postgres@127.0.0.1:5432/bookings")
             if let problem = PostgresConnection.problem(inURL: url) {
@@ -40,29 +43,33 @@ struct BookingIntake: AsyncParsableCommand {
                     "PUBLISH_BOOKING_CHANGED", "listeners always receive booking.changed; remove this setting")
             }
             let sale = try SaleSettings(service.settings)
-            let database = Database(
+            let unchecked = Database(
                 url: url, files: service.settings.files, currency: sale.currency, logger: service.logger)
+            let admission = Admission(of: unchecked, service: service) {
+                try await unchecked.migrate(withSampleDestinations: sale.hasSampleDestinations)
+            }
+            // The skipped numbers must be stored before the database is adopted, and so begins to sell.
+            let database = maintenance.lostSince == nil ? unchecked.guarded(by: admission) : unchecked
             let handlers = Handlers(
                 outbox: Outbox(database: database), sale: sale, clock: clock,
                 retrySchedule: service.retrySchedule,
                 failoverTime: try service.settings.brokerFailoverTime())
-            if let plan = maintenance.plan(handlers) { return plan }
+            if let plan = maintenance.plan(handlers, admission) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
-                health = try await HealthCheck(database: database).read()
+                // An admission waits for these replies, so they must not wait for an admission.
+                health = try await HealthCheck(database: unchecked).read()
                 health.locked = await database.lockedSubjects()
             }
-            let admission = Admission(database: database, service: service)
             return ServicePlan(
                 handlers.subscriptions + [health],
                 prepare: {
-                    if !service.isChild { try await admission.requireSharedDatabase() }
                     try await handlers.migrate()
                     try await handlers.logins.reload()
                 },
                 probe: database.probe,
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
-                    return handlers.jobs(broker, databaseURL: url, settings: service.settings)
+                    return handlers.jobs(broker, databaseURL: url, settings: service.settings) + [admission.job]
                 },
                 finish: { _ in await handlers.executor.finish() })
         }

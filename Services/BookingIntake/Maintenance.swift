@@ -23,9 +23,20 @@ struct Maintenance: ParsableArguments {
                 + "restoring the database.", valueName: "time"), transform: Self.pastTime)
     var lostSince: Timestamp?
 
+    @Flag(
+        help: ArgumentHelp(
+            "Make the database in DATABASE_URL the installation's database, and exit. Replicas with another database "
+                + "stop working. Use it after restoring, moving or upgrading the database."))
+    var adoptDatabase = false
+
+    private var taskCount: Int { [returnCommands, publishSince != nil, lostSince != nil, adoptDatabase].count { $0 } }
+
+    var isRequested: Bool { taskCount > 0 }
+
     func validate() throws {
-        if [returnCommands, publishSince != nil, lostSince != nil].count(where: { $0 }) > 1 {
-            throw ValidationError("Give only one of --return-commands, --publish-since and --lost-since.")
+        if taskCount > 1 {
+            throw ValidationError(
+                "Give only one of --return-commands, --publish-since, --lost-since and --adopt-database.")
         }
         // A mistyped year would skip so many booking numbers that all future numbers would be longer.
         if let lostSince, lostSince < Timestamp.now.advanced(bySeconds: -5 * 365 * 86_400) {
@@ -34,7 +45,14 @@ struct Maintenance: ParsableArguments {
     }
 
     /// The plan for the requested task; nil if no maintenance option is given.
-    func plan(_ handlers: Handlers) -> ServicePlan? {
+    func plan(_ handlers: Handlers, _ admission: Admission) -> ServicePlan? {
+        if adoptDatabase {
+            return Self.plan(
+                handlers, migrates: false, done: "the database was adopted", failed: "the database was not adopted"
+            ) { _ in
+                ["database": "\(handlers.database.address)", "former": "\(try await admission.adopt() ?? "none")"]
+            }
+        }
         if returnCommands {
             return Self.plan(
                 handlers, done: "the commands were returned to their queues",
@@ -58,11 +76,11 @@ struct Maintenance: ParsableArguments {
 
     /// A plan that consumes no queue, runs the job, and exits with status 0 or 1.
     private static func plan(
-        _ handlers: Handlers, done: String, failed: String,
+        _ handlers: Handlers, migrates: Bool = true, done: String, failed: String,
         job: @escaping @Sendable (BrokerAccess) async throws -> Logger.Metadata
     ) -> ServicePlan {
         ServicePlan(
-            [], prepare: handlers.migrate,
+            [], prepare: { if migrates { try await handlers.migrate() } },
             finish: { broker in
                 do {
                     let result = try await job(broker)

@@ -230,6 +230,7 @@ channels:
   bookingIntakeMailsQueue: {$ref: queues.yaml#/bookingIntakeMailsQueue}
   bookingIntakeRefusedQueue: {$ref: queues.yaml#/bookingIntakeRefusedQueue}
   bookingIntakeReplaysQueue: {$ref: queues.yaml#/bookingIntakeReplaysQueue}
+  bookingIntakeDatabaseQueue: {$ref: queues.yaml#/bookingIntakeDatabaseQueue}
   pricingBookingsQueue: {$ref: queues.yaml#/pricingBookingsQueue}
   pricingQuotesQueue: {$ref: queues.yaml#/pricingQuotesQueue}
   candyAccountingOutcomesQueue: {$ref: queues.yaml#/candyAccountingOutcomesQueue}

@@ -268,6 +268,19 @@ bookingIntakeReplaysQueue:
       routingKeys: [figures.replay]
   messages:
     figuresReplay: {$ref: events.yaml#/figuresReplay}
+bookingIntakeDatabaseQueue:
+  address: booking-intake.database
+  description: Records which database belongs to the installation. The stream has no bindings.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: booking-intake.database, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: booking-intake
+    arguments: {x-queue-type: stream, x-max-length-bytes: 100000, x-stream-max-segment-size-bytes: 25000}
+    bindings: []
 pricingBookingsQueue:
   address: pricing.accepted
   description: Accepted bookings without a price.

@@ -1348,7 +1348,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake\\\\.database|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1462,7 +1462,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake\\\\.database|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],

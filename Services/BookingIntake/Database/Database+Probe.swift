@@ -21,11 +21,12 @@ extension Database {
                     try await pool.withoutQueuing(check)
                 }
                 identity.withLock { $0 = found }
+                if found.id != admission?.recordedID { admission?.doubt() }
             } catch is LockTimeout {
                 throw Blocked(description: "another session has locked a table that every booking needs; see pg_locks")
             }
         }
-        probe.database = { identity.withLock { $0 } }
+        probe.database = { identity.withLock { $0 }.flatMap { $0.id == admission?.admittedID ? $0 : nil } }
         return probe
     }
 
@@ -39,7 +40,7 @@ extension Database {
                 WITH b AS (DELETE FROM bookings WHERE false), c AS (DELETE FROM customers WHERE false),
                     a AS (DELETE FROM announcements WHERE false)
                 SELECT current_epoch() AS epoch, \(.currency) AS currency, \(.databaseID) AS id,
-                    \(.heartbeatTime) AS heartbeat_ms,
+                    (SELECT \(milliseconds: "max(at)") FROM heartbeat) AS heartbeat_ms,
                     EXISTS (SELECT FROM heartbeat WHERE at > \(ago: Self.maxWait)) AS has_committed
                 """)
         }[0]

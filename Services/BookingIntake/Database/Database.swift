@@ -18,6 +18,8 @@ struct Database: Sendable {
     let currency: Currency
     let highWaterMark = HighWaterMark()
     let locks: LockIsolation
+    /// Keeps all statements from a database that is not the installation's; nil to run them on any database.
+    private(set) var admission: Admission?
 
     /// - Parameters:
     ///   - url: a libpq connection URI.
@@ -28,6 +30,13 @@ struct Database: Sendable {
         self.currency = currency
         self.logger = logger
         locks = LockIsolation(logger: logger)
+    }
+
+    /// The same database, with the same connections, whose statements need the admission.
+    func guarded(by admission: Admission) -> Self {
+        var guarded = self
+        guarded.admission = admission
+        return guarded
     }
 
     /// Runs `body` in one transaction.
@@ -89,12 +98,17 @@ struct Database: Sendable {
         }
     }
 
-    /// Runs `body`. If `current_epoch()` fails because the database may have lost data, begins a new epoch and runs
-    /// `body` again.
+    /// Runs `body` on an admitted database. If `current_epoch()` fails because the database may have lost data, begins
+    /// a new epoch and runs `body` again.
     private func inEpoch<T>(_ body: () async throws -> T) async throws -> T {
+        try await admission?.require()
         do {
             return try await body()
-        } catch let error as PostgresError where error.needsEpoch {
+        } catch let error as PostgresError where !error.isLockTimeout {
+            // The URL may lead to another database by now, or when the connection is opened again.
+            admission?.doubt()
+            if !error.isUnavailable { try await admission?.require() }
+            guard error.needsEpoch else { throw error }
             do {
                 try await beginEpoch()
             } catch let error as PostgresError {

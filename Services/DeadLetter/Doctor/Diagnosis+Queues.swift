@@ -43,7 +43,7 @@ extension Diagnosis {
         guard !differences.isEmpty else { return }
         add(
             "queue \(queue.name)", differences.joined(separator: "; ") + ": services can't start, or lose messages",
-            fix: declared["x-queue-type"] == "stream"
+            fix: declared["x-queue-type"] == "stream" && queue.name != QueueName.database
                 ? "save the letters (dead-letter export --status all), then: "
                     + rabbitmqctl("delete_queue '\(queue.name)'") + ", restart dead-letter, and dead-letter import"
                 : "drain the queue or move its messages with a shovel; when it is empty: "

@@ -30,6 +30,8 @@ package enum QueueName {
     package static let refusedEvents = "booking-intake.refused"
     /// The queue for `figures.replay`, which requests a rebuild of the statistics.
     package static let replays = "booking-intake.replays"
+    /// The stream in which booking-intake records which database belongs to the installation.
+    package static let database = "booking-intake.database"
     /// The queue in which pricing receives `booking.accepted`.
     package static let accepted = "pricing.accepted"
     /// The queue for `quote.fared`.

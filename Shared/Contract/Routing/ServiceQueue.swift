@@ -47,6 +47,9 @@ package struct ServiceQueue: Sendable {
             QueueName.refusedEvents, .guarded,
             "Events that a listener's queue has refused, until booking-intake has stored them."),
         ServiceQueue(QueueName.replays, .guarded, "Requests to replay bookings for a rebuild of the statistics."),
+        ServiceQueue(
+            QueueName.database, .stream,
+            "Records which database belongs to the installation. The stream has no bindings."),
         ServiceQueue(QueueName.accepted, .guarded, "Accepted bookings without a price."),
         ServiceQueue(QueueName.quotes, .query, "Quotes."),
         ServiceQueue(QueueName.candies, .guarded, "Confirmed, backfilled and replayed bookings."),

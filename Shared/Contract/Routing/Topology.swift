@@ -68,7 +68,14 @@ package struct Topology: Sendable {
     private static let workQueues: [DeclaredQueue] =
         (guardedQueues + guardedQueues.map(QueueName.quarantine) + ServiceQueue.names(of: .unguarded))
         .map { DeclaredQueue(name: $0, arguments: $0 == QueueName.welcomes ? welcomeArguments : quorum) }
-        + ServiceQueue.names(of: .stream).map { DeclaredQueue(name: $0, arguments: ["x-queue-type": .text("stream")]) }
+        + streams.map { DeclaredQueue(name: $0, arguments: $0 == QueueName.database ? databaseArguments : stream) }
+
+    private static let streams = ServiceQueue.names(of: .stream)
+    private static let stream: [String: QueueArgument] = ["x-queue-type": .text("stream")]
+
+    /// Each starting replica reads the whole stream, so the broker keeps only the last few hundred records.
+    private static let databaseArguments =
+        stream.merging(["x-max-length-bytes": .int(100_000), "x-stream-max-segment-size-bytes": .int(25_000)]) { $1 }
 
     private static let queryQueues: [DeclaredQueue] =
         ServiceQueue.names(of: .query).map {
@@ -118,6 +125,12 @@ package struct Topology: Sendable {
 
     /// Whether a queue's messages expire instead of being retried or dead-lettered.
     package static func isForQueries(_ queue: String) -> Bool { queryQueues.contains { $0.name == queue } }
+
+    /// Returns whether a queue is a stream, or belongs to the store of dead letters. Such a queue keeps its messages,
+    /// so its length is not a backlog.
+    package static func isStorage(_ queue: String) -> Bool {
+        streams.contains(queue) || queue.hasPrefix(QueueName.deadLetterStore + ".")
+    }
 
     /// Whether external systems wait for the events of an exchange. Such events are published first.
     package static func isAwaited(exchange: String) -> Bool { exchange == Exchange.bookingNotifications }

@@ -9,7 +9,15 @@ extension HealthChecks {
 
     /// Nil if the error names no known reason.
     func advice(for error: String) -> String? {
-        switch RefusalReason(of: error) {
+        let adoption = ServiceHealth.Database.adoptionCommand
+        if error.contains(adoption) {
+            return localized(
+                "correct `DATABASE_URL`, or run `\(adoption)` if you have replaced the database on purpose. "
+                    + "Requests wait for a replica with the right database",
+                "corrija `DATABASE_URL`, o ejecute `\(adoption)` si reemplazó la base de datos a propósito. "
+                    + "Las solicitudes esperan a una réplica con la base correcta")
+        }
+        return switch RefusalReason(of: error) {
         case .limit:
             localized(
                 "raise the limit that the server names, or run fewer replicas. "

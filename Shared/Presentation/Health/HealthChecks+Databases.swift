@@ -4,7 +4,7 @@ import CarameloContract
 extension HealthChecks {
     var databaseFindings: [Finding] { [differentDatabases, sharedDatabase].compactMap(\.self) }
 
-    /// Replicas that start together can both pass their check. A replica that cannot use its database may still report
+    /// A replica of 1.4 does not know the installation's database, and so can work with another one. A replica that cannot use its database may still report
     /// the id from before a restart of the server.
     var differentDatabases: Finding? {
         let working = replies.started(.bookingIntake).filter { $0.serverError == nil }.compactMap(\.replica)

@@ -46,7 +46,7 @@ final class Inspector: Sendable {
     /// The counts of all queues. The oldest cached counts are refreshed first, so that repeated calls cover all queues
     /// even if the broker is too slow for a single call to do so.
     func allQueueCounts(within timeout: Duration) async -> [ServiceHealth.Queue] {
-        let queues = topology.topology.queues.map(\.name).filter { $0 != QueueName.deadLetterStore }
+        let queues = topology.topology.queues.map(\.name).filter { !Topology.isStorage($0) }
         let expiry = ContinuousClock.now - Self.maxAge
         let before = latest.withLock { $0 }
         // The health queues have a head start, because an outdated count of replicas would look like a lost replica.

@@ -11,7 +11,7 @@ def test_other_streams_are_deleted_and_health_names_the_remaining_one(servers, b
     with Installation.isolated(servers, binaries) as installation:
         def streams():
             queues = servers.api("GET", "queues", installation.name)
-            return {queue["name"] for queue in queues if queue["type"] == "stream"} - {"dead-letter.store"}
+            return {queue["name"] for queue in queues if queue["type"] == "stream"} - {"booking-intake.database", "dead-letter.store"}
 
         def may_configure(pattern):
             servers.api("PUT", "permissions", installation.name, "guest", configure=pattern, write=".*", read=".*")

@@ -10,7 +10,7 @@ struct Situation {
 
     init() {
         let names = Topology(retrySchedule: RetrySchedule(fast: false)).queues.map(\.name)
-        let queues = names.filter { $0 != QueueName.deadLetterStore }.map { name in
+        let queues = names.filter { !Topology.isStorage($0) }.map { name in
             let isIdle = name.hasSuffix(".quarantine") || name.hasPrefix("retry.") || name.hasPrefix("assistant.")
             return ServiceHealth.Queue(name, messages: 0, consumers: isIdle ? 0 : 1)
         }

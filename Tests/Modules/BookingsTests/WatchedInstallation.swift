@@ -142,7 +142,7 @@ struct WatchedInstallation {
     private static let queueNames = Topology(retrySchedule: RetrySchedule(fast: false)).queues.map(\.name)
 
     private var queues: [ServiceHealth.Queue] {
-        Self.queueNames.filter { $0 != QueueName.deadLetterStore }.map { name in
+        Self.queueNames.filter { !Topology.isStorage($0) }.map { name in
             let service =
                 name.hasSuffix(".quarantine") || name == unconsumedQueue
                 ? nil : HealthReporter(rawValue: HealthStep.service(consuming: name))

@@ -14,7 +14,7 @@ booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
            booking-intake.holds, booking-intake.mails, booking-intake.lists]
   servers: [postgresql]
-  connections: {rabbitmq: 22, postgresql: 7}
+  connections: {rabbitmq: 23, postgresql: 7}
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
               loyalty.awarded, mail.requested, quote.fared,
               # The events of other services, after a listener has refused them.

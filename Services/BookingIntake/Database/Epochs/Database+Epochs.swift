@@ -17,8 +17,11 @@ extension PostgresError {
     var needsEpoch: Bool { code == .server(sqlState: "CA001") }
 }
 
-private struct RestoreInProgress: Error, CustomStringConvertible {
-    let description = "a dump is being loaded, or was loaded in part"
+private struct NoEpoch: Error, CustomStringConvertible {
+    static let restoreInProgress = Self(description: "a dump is being loaded, or was loaded in part")
+    static let otherDatabase = Self(description: "a connection leads to another database than the one that was checked")
+
+    let description: String
 }
 
 extension Database {
@@ -26,14 +29,16 @@ extension Database {
     /// - Parameter lostSince: forces a new epoch, on the assumption that all data after this time is lost.
     func beginEpoch(lostSince: Timestamp? = nil) async throws {
         let mark = highWaterMark.snapshot
-        let (isFullyRestored, begun) = try await inTransaction { connection throws(PostgresError) -> (Bool, Epoch?) in
-            guard let state = try DatabaseState(mark, on: connection) else { return (false, nil) }
-            guard let cause = lostSince == nil ? state.cause : .loss else { return (true, nil) }
+        let (obstacle, begun) = try await inTransaction { connection throws(PostgresError) -> (NoEpoch?, Epoch?) in
+            guard let state = try DatabaseState(mark, on: connection) else { return (.restoreInProgress, nil) }
+            // A copy issues no booking number and no event until it has an epoch of its own.
+            if let admission, admission.recordedID != state.id { return (.otherDatabase, nil) }
+            guard let cause = lostSince == nil ? state.cause : .loss else { return (nil, nil) }
             let epoch = Epoch(cause, after: state, mark, lostSince: lostSince)
             try epoch.store(after: state, on: connection)
-            return (true, epoch)
+            return (nil, epoch)
         }
-        guard isFullyRestored else { throw DependencyUnavailable("PostgreSQL", RestoreInProgress()) }
+        if let obstacle { throw DependencyUnavailable("PostgreSQL", obstacle) }
         guard let begun else { return }
         highWaterMark.record(epoch: begun.id, beat: begun.firstBeat)
         logger.log(level: begun.level, begun.message, metadata: begun.metadata)

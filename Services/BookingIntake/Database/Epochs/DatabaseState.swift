@@ -4,6 +4,8 @@ import CarameloPostgres
 /// The evidence for whether the database needs a new epoch. It compares the server with the table `lineage`, and the
 /// data with this process's ``HighWaterMark``.
 struct DatabaseState {
+    /// See ``PostgresStatement/databaseID``.
+    let id: String
     let now: Timestamp
     /// The time of the last heartbeat or booking, up to which the data is known to be complete.
     let completeUntil: Timestamp
@@ -30,7 +32,7 @@ struct DatabaseState {
         let booking = PostgresBinding(.int(mark.booking))
         let rows = try connection.run(
             """
-            SELECT server_start = pg_postmaster_start_time() AS is_same_run,
+            SELECT \(.databaseID) AS id, server_start = pg_postmaster_start_time() AS is_same_run,
                 path = pg_relation_filepath(lineage.tableoid) AS is_same_file,
                 coalesce(history = server_history(), false) AS is_same_history,
                 (date_part('epoch', clock_timestamp()) * 1000)::bigint AS now_ms, beat,
@@ -44,6 +46,7 @@ struct DatabaseState {
             WHERE to_regclass('bookings_pkey') IS NOT NULL AND to_regclass('epochs_pkey') IS NOT NULL
             """)
         guard let row = rows.first else { return nil }
+        id = try row.string("id")
         now = try row.time("now_ms")
         completeUntil = try row.time("complete_ms")
         beat = try row.int("beat")

@@ -51,7 +51,7 @@ extension BrokerResource {
         guard !["exchanges", "classic_queues"].contains(text("apply-to")) else { return [] }
         let pattern = try? Regex(text("pattern"))
         return queues.filter { queue in
-            let hasMatchingType = text("apply-to") != "streams" || queue.hasPrefix(QueueName.deadLetterStore)
+            let hasMatchingType = text("apply-to") != "streams" || Topology.isStorage(queue)
             return hasMatchingType && (pattern.map(queue.contains) ?? true)
         }
     }

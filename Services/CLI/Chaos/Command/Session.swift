@@ -113,11 +113,11 @@ final class Session: Sendable {
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
 
-    /// Selects the queues that have pending work. It omits empty queues, the probe's queues, the dead-letter store, and
+    /// Selects the queues that have pending work. It omits empty queues, the probe's queues, the streams, and
     /// the queues of the run's own health queries.
     static func backlog(_ queues: [String: Int]) -> [String: Int] {
         queues.filter { name, count in
-            count > 0 && !name.hasPrefix(self.queues) && !name.hasPrefix("dead-letter.store")
+            count > 0 && !name.hasPrefix(self.queues) && !Topology.isStorage(name)
                 && !name.hasSuffix(".health")
         }
     }

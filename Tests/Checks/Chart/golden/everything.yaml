@@ -667,7 +667,7 @@ spec:
         app.kubernetes.io/component: rabbitmq
       annotations:
         kubectl.kubernetes.io/default-container: rabbitmq
-        caramelo/policies: 4f86703e62ad1235
+        caramelo/policies: 31cf61e0b147d729
     spec:
       serviceAccountName: caramelo-rabbitmq
       automountServiceAccountToken: false
@@ -900,7 +900,7 @@ data:
         {"vhost": "/", "name": "caramelo-queries", "pattern": "^(assistant\\.health|assistant\\.questions|booking-intake\\.aftersales-queries|booking-intake\\.health|booking-intake\\.lists|booking-intake\\.queries|booking-intake\\.searches|candy-accounting\\.health|dead-letter\\.health|dead-letter\\.operations|notifier\\.health|pricing\\.health|pricing\\.quotes|stats\\.forecasts|stats\\.health|stats\\.queries)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 10000, "max-length-bytes": 67108864, "overflow": "drop-head", "delivery-limit": 1000000}},
         {"vhost": "/", "name": "caramelo-letters", "pattern": "^(dead-letters)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "delivery-limit": 1000000}},
         {"vhost": "/", "name": "caramelo-work", "pattern": "^(booking-intake\\.aftersales\\.quarantine|booking-intake\\.changes\\.quarantine|booking-intake\\.groups\\.quarantine|booking-intake\\.holds\\.quarantine|booking-intake\\.mails\\.quarantine|booking-intake\\.priced(\\.quarantine)?|booking-intake\\.records\\.quarantine|booking-intake\\.refused(\\.quarantine)?|booking-intake\\.replays(\\.quarantine)?|booking-intake\\.requests\\.quarantine|candy-accounting\\.checkpoints(\\.quarantine)?|candy-accounting\\.confirmed(\\.quarantine)?|dead-letter\\.replays|notifier\\.changed(\\.quarantine)?|notifier\\.resends(\\.quarantine)?|notifier\\.settled(\\.quarantine)?|notifier\\.welcomes(\\.quarantine)?|pricing\\.accepted(\\.quarantine)?|retry\\.10min|retry\\.1s|retry\\.2min|retry\\.30s|retry\\.5s|stats\\.checkpoints(\\.quarantine)?|stats\\.settled(\\.quarantine)?)$", "apply-to": "queues", "priority": 0, "definition": {"delivery-limit": 1000000}},
-        {"vhost": "/", "name": "caramelo-store", "pattern": "^(dead-letter\\.store|dead-letter\\.store\\..*)$", "apply-to": "queues", "priority": 0, "definition": {"queue-leader-locator": "client-local"}}
+        {"vhost": "/", "name": "caramelo-store", "pattern": "^(booking-intake\\.database|dead-letter\\.store|dead-letter\\.store\\..*)$", "apply-to": "queues", "priority": 0, "definition": {"queue-leader-locator": "client-local"}}
       ]
     }
 ---

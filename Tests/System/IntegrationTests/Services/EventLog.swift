@@ -66,4 +66,13 @@ extension TestSystem {
         try start("booking-intake")
         try await ready()
     }
+
+    /// Runs `booking-intake --adopt-database`, as an operator does after replacing the database.
+    func adoptDatabase(at url: String? = nil) async throws {
+        let settings = ["AMQP_URL": amqpURL(of: "booking-intake"), "DATABASE_URL": url ?? databaseURL]
+        let done = try await run(
+            TestEnvironment.binaries + "/booking-intake", ["--adopt-database"],
+            environment: environment.merging(settings) { $1 })
+        try #require(done.status == 0, "\(done.output)\(done.errors)")
+    }
 }

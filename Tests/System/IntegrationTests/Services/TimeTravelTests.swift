@@ -4,7 +4,7 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// The services must cope with a loss of data by themselves: these tests run none of the manual's recovery steps.
+/// The services must cope with a loss of data by themselves: these tests run none of the steps in lost-data.md.
 @Suite("PostgreSQL goes back in time", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TimeTravelTests {
     private let kept = SampleRequest()
@@ -37,13 +37,14 @@ struct TimeTravelTests {
     func snapshot() async throws {
         try await PrivateServers.with("snapshot", only: "postgres") { privateServers in
             try await TestSystem.with(servers: privateServers.servers) { system in
-                func restart(after command: String) async throws {
+                func restart(after command: String, isRestore: Bool = false) async throws {
                     try await system.withoutIntake {
                         try await privateServers.act("stop", "postgres")
                         let done = try await run(
                             "/bin/bash", ["-ec", "cd \"$0\"/postgres; " + command, privateServers.folder])
                         try #require(done.status == 0, "\(done.errors)")
                         try await privateServers.act("start", "postgres")
+                        if isRestore { try await system.adoptDatabase() }
                     }
                 }
                 let log = try EventLog(system)
@@ -56,7 +57,7 @@ struct TimeTravelTests {
                 }
                 #expect(try await !system.reports("replaced", in: "booking-intake"))
                 for name in ["Eva", "Ida"] {
-                    try await restart(after: "rm -r data; cp -a snapshot data")
+                    try await restart(after: "rm -r data; cp -a snapshot data", isRestore: true)
                     numbers.append(try await makeEvents(name, system))
                     try await system.expectExactStatistics()
                 }

@@ -98,6 +98,7 @@ struct RestoreTests {
             let restored = try await postgres("pg_restore", "-d", system.databaseURL, copy)
             #expect(restored.status == 0, "\(restored)")
             #expect(try await system.stored("SELECT max(number) FROM bookings") == 200)
+            try await system.adoptDatabase()
             try system.start("booking-intake")
             try await system.load("c", 150, isMixed: false)
             try await system.waitUntilSettled(350)
