@@ -67,7 +67,7 @@ start_services() {
         # The statistics page is read-only, so this machine may read it without a token.
         token=$([[ ${name%.2} == stats ]] || cat "$folder/admin-token")
         FIGURES_PAGE_URL=$(page_of "$folder" stats) LETTERS_PAGE_URL=$(page_of "$folder" dead-letter) HTTP_HOST=127.0.0.1 \
-            HTTP_PORT=$port HTTP_ADMIN_TOKEN=$token \
+            HTTP_PORT=$port HTTP_ADMIN_TOKEN=$token SAMPLE_DESTINATIONS=1 MAIL_WITHOUT_SERVER=${MAIL_WITHOUT_SERVER:-log} \
             launch "$folder/services/$name" "$folder/logs/$name.log" "$root/.build/$configuration/${name%.2}"
         # Otherwise bash prints the whole command if the service is killed.
         disown "$!" 2>/dev/null || true

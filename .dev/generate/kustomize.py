@@ -16,6 +16,7 @@ DEV = {
     **{name: {**values, "bundled": True} for name, values in BY_SECRET.items()},
     "bundledSecret": "caramelo-bundled",
     "defaults": {"replicas": 1},
+    "services": {"booking-intake": {"env": {"SAMPLE_DESTINATIONS": "1"}}, "notifier": {"env": {"MAIL_WITHOUT_SERVER": "log"}}},
 }
 PRODUCTION_FILE = chart.CHART / "values-production.yaml"
 

@@ -8,6 +8,13 @@ patches:
   - target: {kind: Deployment}
     patch: |
       - {op: replace, path: /spec/replicas, value: 1}
+  # A trial has sample destinations, and logs its mails.
+  - target: {kind: Deployment, name: caramelo-booking-intake}
+    patch: |
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: SAMPLE_DESTINATIONS, value: "1"}}
+  - target: {kind: Deployment, name: caramelo-notifier}
+    patch: |
+      - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: MAIL_WITHOUT_SERVER, value: log}}
 generatorOptions: {disableNameSuffixHash: true}
 secretGenerator:
   - name: caramelo-bundled

@@ -43,7 +43,8 @@ package final class TestSystem: Sendable {
         let operatorURL = users?.url(amqpURL, of: "operator") ?? amqpURL
         self.environment = [
             "AMQP_URL": operatorURL, "DATABASE_URL": databaseURL, "REDIS_URL": redisURL, "FAST_RETRY": "1",
-            "AMQP_TOPOLOGY": hasBrokerUsers ? "check" : "declare",
+            "AMQP_TOPOLOGY": hasBrokerUsers ? "check" : "declare", "SAMPLE_DESTINATIONS": "1",
+            "MAIL_WITHOUT_SERVER": "log",
         ].merging(environment) { $1 }
         client = BookingClient(addresses: try AMQPAddress.list(operatorURL), name: "tests")
         do {

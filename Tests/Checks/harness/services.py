@@ -64,7 +64,7 @@ class Installation(contextlib.ExitStack):
         self.servers, self.binaries, self.name = servers, binaries, name
         self.folder = servers.folder / name
         self.folder.mkdir()
-        self.env = servers.env | {"PATH": f"{binaries}:{os.environ['PATH']}"}
+        self.env = servers.env | {"PATH": f"{binaries}:{os.environ['PATH']}", "SAMPLE_DESTINATIONS": "1", "MAIL_WITHOUT_SERVER": "log"}
         self.services: list[Service] = []
 
     @classmethod

@@ -22,5 +22,21 @@ REPORT_TIME_ZONE: {{ quote . }}
     {{- fail (printf "env of %s: %s is %v, but the chart's values make it %s. Set the variable to null" $.name $variable (get $env $variable) $value) }}
   {{- end }}
 {{- end }}
-{{- merge $airline $env | toYaml }}
+{{- merge $airline $env (include "caramelo.trialEnv" . | fromYaml) | toYaml }}
+{{- end }}
+
+{{/* Not empty in a trial, whose services use the bundled broker and the bundled database. */}}
+{{- define "caramelo.isTrial" -}}
+{{- if not (or .Values.rabbitmq.urlSecret .Values.postgresql.urlSecret) }}true{{ end }}
+{{- end }}
+
+{{/* The defaults that let a trial sell without further set-up, as a map. The argument is that of caramelo.serviceEnv. */}}
+{{- define "caramelo.trialEnv" -}}
+{{- if include "caramelo.isTrial" .root }}
+{{- if eq .name "booking-intake" }}
+SAMPLE_DESTINATIONS: "1"
+{{- else if and (eq .name "notifier") (not .root.Values.smtp.urlSecret) }}
+MAIL_WITHOUT_SERVER: log
+{{- end }}
+{{- end }}
 {{- end }}

@@ -20,7 +20,7 @@ extension Session {
         var rules = defaults
         rules.pointAmount = environment["LOYALTY_POINT_AMOUNT"].flatMap(Int.init) ?? rules.pointAmount
         rules.candyCost = environment["CANDY_COST"].flatMap(Int.init) ?? rules.candyCost
-        let hasSamples = translator.currency == Contract.currency && environment["SAMPLE_DESTINATIONS"] != "0"
+        let hasSamples = translator.currency == Contract.currency && environment["SAMPLE_DESTINATIONS"] == "1"
         return Oracle(destinations: hasSamples ? Oracle.firstDestinations : [:], rules: rules)
     }
 }
