@@ -32,9 +32,7 @@ demo_command() {
         step "Stopping everything and removing ${folder#"$root/"}"
     fi
     if [[ -n $open ]]; then
-        # Without a desktop it would start a browser in this terminal.
-        [[ -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]] && xdg-open "$(page_of "$folder" stats)" >/dev/null 2>&1 </dev/null ||
-            say "No browser could be opened here; the page is $(page_of "$folder" stats)"
+        open_login_link "$folder" || say "No browser could be opened here; log in at $(login_link "$folder")"
     fi
     return "$status"
 }

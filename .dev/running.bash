@@ -48,7 +48,8 @@ print_addresses() {
     cat <<END
   statistics        $(page_of "$1" stats)
   health            $(page_of "$1" stats)health
-  dead letters      $(page_of "$1" dead-letter)  (token $(<"$1/admin-token"))
+  dead letters      $(page_of "$1" dead-letter)
+  log in to them    $(login_link "$1")
   logs              ${1#"$root/"}/logs
 
 ${bold}What to try$plain

@@ -49,7 +49,7 @@ add_second_replicas() {
 # Starts the services that are not running yet, with the servers that the environment names, and waits until all are
 # ready: start_services FOLDER CONFIGURATION [REPLICAS]
 start_services() {
-    local folder=$1 configuration=$2 index name port token
+    local folder=$1 configuration=$2 index name port
     mkdir -p "$folder/services" "$folder/logs"
     echo "$configuration" >"$folder/configuration"
     if [[ ! -e $folder/admin-token ]]; then
@@ -64,10 +64,9 @@ start_services() {
     for name in $(replicas_in "$folder"); do
         if alive "$folder/services/$name" >/dev/null; then continue; fi
         port=$(<"$folder/services/$name.port")
-        # The statistics page is read-only, so this machine may read it without a token.
-        token=$([[ ${name%.2} == stats ]] || cat "$folder/admin-token")
         FIGURES_PAGE_URL=$(page_of "$folder" stats) LETTERS_PAGE_URL=$(page_of "$folder" dead-letter) HTTP_HOST=127.0.0.1 \
-            HTTP_PORT=$port HTTP_ADMIN_TOKEN=$token SAMPLE_DESTINATIONS=1 MAIL_WITHOUT_SERVER=${MAIL_WITHOUT_SERVER:-log} \
+            HTTP_PORT=$port HTTP_ADMIN_TOKEN=$(<"$folder/admin-token") \
+            SAMPLE_DESTINATIONS=1 MAIL_WITHOUT_SERVER=${MAIL_WITHOUT_SERVER:-log} \
             launch "$folder/services/$name" "$folder/logs/$name.log" "$root/.build/$configuration/${name%.2}"
         # Otherwise bash prints the whole command if the service is killed.
         disown "$!" 2>/dev/null || true
@@ -77,6 +76,19 @@ start_services() {
 
 page_of() {
     echo "http://127.0.0.1:$(<"$1/services/$2.port")/"
+}
+
+# Prints a link that logs in to the pages of both services, and opens the statistics.
+login_link() {
+    echo "$(page_of "$1" stats)login?name=dev&token=$(<"$1/admin-token")"
+}
+
+# Opens that link by way of a file, because every user can read a browser's arguments.
+open_login_link() {
+    # Without a desktop it would start a browser in this terminal.
+    [[ -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]] || return
+    (umask 077 && echo "<!DOCTYPE html><meta http-equiv=\"refresh\" content=\"0; url=$(login_link "$1")\">" >"$1/login.html")
+    xdg-open "$1/login.html" >/dev/null 2>&1 </dev/null
 }
 
 is_ready() {

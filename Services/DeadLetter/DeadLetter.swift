@@ -16,7 +16,7 @@ struct DeadLetter: AsyncParsableCommand {
                 "DEAD_LETTER_RETENTION": "days after which a replayed or discarded letter is deleted (90)",
                 "DEAD_LETTER_MEMORY": "MiB of memory for letters; when full, new letters wait at the broker (128)",
                 "HTTP_ADMIN_TOKEN":
-                    "login token for the page, at least 16 characters; if unset, the page is read-only and local-only (unset)",
+                    "login token for the page, at least 16 characters; if unset, the page is closed (unset)",
                 "HTTP_TRUSTED_PROXIES":
                     "addresses and networks of proxies whose X-Forwarded-For is trusted, separated by commas (none)",
                 "HTTP_USER_HEADER": "header in which these proxies pass the authenticated user's name (none)",

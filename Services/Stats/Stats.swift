@@ -18,7 +18,7 @@ struct Stats: AsyncParsableCommand {
                 "REDIS_URL": "redis[s]://[user:password@]host[:port][/db] (redis://127.0.0.1:6379/0)",
                 "REPORT_TIME_ZONE": "time zone in which the days of reports begin and end (\(LocalClock.defaultName))",
                 "HTTP_ADMIN_TOKEN":
-                    "login token, at least 16 characters; if unset, the pages are read-only and local-only (unset)",
+                    "login token, at least 16 characters; if unset, only pages without personal data open, and only on this machine (unset)",
                 "HTTP_TRUSTED_PROXIES":
                     "addresses and networks of proxies whose X-Forwarded-For is trusted, separated by commas (none)",
                 "HTTP_USER_HEADER": "header in which these proxies pass the authenticated user's name (none)",

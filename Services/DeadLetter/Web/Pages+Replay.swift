@@ -118,7 +118,7 @@ extension Pages {
             if replay.state == .finished, replay.failed == 0 {
                 tag("p", ["class": "good"]) { "✔ All letters that were sent took effect." }
             }
-            if replay.state != .finished, context.visitor.mayChange {
+            if replay.state != .finished {
                 context.postForm(Self.address(replay) + (isRunning ? "/pause" : "/resume"), "actions") {
                     button(isRunning ? "Stop" : "Resume", isRunning ? .danger : .primary)
                 }

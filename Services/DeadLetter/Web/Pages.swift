@@ -26,6 +26,7 @@ struct Pages: Sendable {
             hint: "The command line (dead-letter --help) works without it.", service: api.service)
     }
 
+    /// The routes of all pages. Each needs a login, because even an error or an operator's reason may name a person.
     var all: ServicePlan.Pages {
         site.pages { site in
             site.get("/", groups)

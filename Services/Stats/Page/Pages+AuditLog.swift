@@ -7,7 +7,9 @@ import CarameloWebPages
 /// The audit log of fares and flights.
 extension Pages {
     /// Lists the latest changes of a flight, or of a destination's fare and time zone; empty if there are none.
+    /// The list names the author of each change, so it needs a credential even on an open page.
     func changes(_ query: ChangesQuery, of flight: Flight? = nil, _ context: RequestContext) async -> HTML {
+        guard context.visitor.hasCredential else { return HTML() }
         let changes = await queries.read(query)?.changes ?? []
         let times = times(of: flight, context)
         return HTML {

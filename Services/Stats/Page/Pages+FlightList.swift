@@ -10,9 +10,8 @@ extension Pages {
     private static let daysAhead = 30
     private static let flightsPerPage = 25
 
-    /// Shows one page of the flight list, by default for the coming days. If the URL has an `id`, shows that flight.
+    /// Shows one page of the flight list, by default for the coming days.
     func flights(_ context: RequestContext) async throws -> Response {
-        if let id = context.query["id"] { return try await flight(id, context) }
         let selection = try PeriodSelection(context.query, today: today)
         let hasDates = selection.span == nil
         let days = hasDates ? selection.days : today...today.advanced(by: Self.daysAhead)

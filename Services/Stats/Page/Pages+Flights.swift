@@ -19,14 +19,18 @@ extension Pages {
         }
     }
 
-    /// Formats a time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
-    func time(_ time: Timestamp) -> String { forecasts.clock.wallTime(time).withoutZone }
+    /// Formats a time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`, with the offset if that zone has not been chosen.
+    func time(_ time: Timestamp) -> String {
+        let local = forecasts.clock.wallTime(time)
+        return forecasts.clock.isChosen ? local.withoutZone : local.description
+    }
 
     func times(of flight: Flight?, _ context: RequestContext) -> RouteTimes {
         RouteTimes(flight: flight, clock: forecasts.clock, language: context.language)
     }
 
-    func flight(_ id: String, _ context: RequestContext) async throws -> Response {
+    func flight(_ context: RequestContext) async throws -> Response {
+        let id = context.query["id"] ?? ""
         let flight: Flight
         switch await queries.ask(FlightQuery(flightID: id)) {
         case .success(let found): flight = found

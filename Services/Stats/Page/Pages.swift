@@ -53,27 +53,32 @@ struct Pages: Sendable {
             ] + letters, languages: [.spanish, .english],
             style: Embedded.statistics_css + Embedded.health_css + "\(SystemPicture.style)",
             script: Embedded.follow_js, icon: Embedded.icon_svg,
-            hint: "The command line (bookings report) works without it.", service: service)
+            hint: LocalizedText(
+                "Without it, only the pages without personal data open, and only on the same machine. "
+                    + "The command line (bookings --help) works without it.",
+                "Sin ella solo se abren las páginas sin datos personales, y solo en el mismo equipo. "
+                    + "La línea de comandos (bookings --help) funciona sin ella."), service: service)
     }
 
     /// The routes of all pages.
     var all: ServicePlan.Pages {
         site.pages { site in
-            site.get("/", showingStatistics(overview))
-            site.get("/rows", showingStatistics(rows))
-            site.get("/destinations", showingStatistics(destinations))
-            site.get("/publishers", showingStatistics(publishers))
-            site.get("/rejections", showingStatistics(rejections))
-            site.get("/revenue", showingSales(revenue))
+            site.get("/", showingStatistics(overview), for: .noPersonalData)
+            site.get("/rows", showingStatistics(rows), for: .noPersonalData)
+            site.get("/destinations", showingStatistics(destinations), for: .noPersonalData)
+            site.get("/publishers", showingStatistics(publishers), for: .noPersonalData)
+            site.get("/rejections", showingStatistics(rejections), for: .noPersonalData)
+            site.get("/revenue", showingSales(revenue), for: .noPersonalData)
+            site.get("/forecast", showingStatistics(forecast), for: .noPersonalData)
+            site.get("/advice", showingStatistics(advice), for: .noPersonalData)
+            site.get("/health", health, for: .noPersonalData)
+            site.get("/flights", with: "id", showingSales(flight))
+            site.get("/flights", showingSales(flights), for: .noPersonalData)
             site.download("/ledger", ledger)
-            site.get("/forecast", showingStatistics(forecast))
-            site.get("/advice", showingStatistics(advice))
             site.get("/find", find)
             site.get("/booking", showingSales(booking))
             site.post("/booking/resend", resend)
-            site.get("/flights", showingSales(flights))
             site.get("/comments", comments)
-            site.get("/health", health)
             site.get("/ask", askSuggestion)
             site.post("/ask", ask, for: .read)
         }

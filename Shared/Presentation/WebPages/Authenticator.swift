@@ -7,8 +7,12 @@ package struct Visitor: Sendable {
     package var name: String?
     /// The CSRF token that the visitor's forms must carry; `nil` without a session.
     var formToken: String?
-    var mayRead = false
-    package var mayChange = false
+    /// Whether the visitor has presented the token, a session, or a trusted proxy's header.
+    package var hasCredential = false
+    /// Whether the visitor may read the pages without personal data.
+    var mayReadOverviews: Bool { hasCredential || isLocalGuest }
+    /// Whether the request comes from this machine, and no token is configured.
+    var isLocalGuest = false
 }
 
 /// Authenticates requests by a trusted proxy's header, the admin token or a session cookie, and protects forms against
@@ -49,22 +53,18 @@ struct Authenticator: Sendable {
     /// The client's address, under which failed logins are counted.
     func address(of request: Request) -> String { proxies.client(of: request) }
 
-    /// Identifies the sender of a request. If no token is configured, only local requests may read, and only users of a
-    /// trusted proxy may make changes.
+    /// Identifies the sender of a request. A local address is no credential, because a plain reverse proxy and every
+    /// user of this machine have one.
     func visitor(_ request: Request) throws(Refusal) -> Visitor {
-        if let name = proxies.user(of: request) { return Visitor(name: name, mayRead: true, mayChange: true) }
-        guard let signer else { return Visitor(mayRead: isLocal && Self.isLocalRequest(request)) }
-        var visitor = Visitor()
+        if let name = proxies.user(of: request) { return Visitor(name: name, hasCredential: true) }
+        guard let signer else { return Visitor(isLocalGuest: isLocal && Self.isLocalRequest(request)) }
         if let header = request.header("authorization"), header.lowercased().hasPrefix("bearer ") {
             try check(String(header.dropFirst(7)).trimmed, signer, from: address(of: request))
-            visitor.mayRead = true
-            visitor.mayChange = true
-        } else if let cookie = request.cookie(Session.cookie(signer)),
-            let session = Session(cookie: cookie, signer: signer)
-        {
-            visitor = Visitor(name: session.name, formToken: session.formToken, mayRead: true, mayChange: true)
+            return Visitor(hasCredential: true)
         }
-        return visitor
+        guard let cookie = request.cookie(Session.cookie(signer)), let session = Session(cookie: cookie, signer: signer)
+        else { return Visitor() }
+        return Visitor(name: session.name, formToken: session.formToken, hasCredential: true)
     }
 
     /// Checks the token, and begins a session.
@@ -113,7 +113,7 @@ struct Authenticator: Sendable {
 
     /// Whether the request uses a local host name and has not been forwarded. Another web site can point its own name
     /// at this machine (DNS rebinding), and a proxy forwards requests from anywhere.
-    private static func isLocalRequest(_ request: Request) -> Bool {
+    static func isLocalRequest(_ request: Request) -> Bool {
         let isForwarded = request.headerNames.contains { $0 == "forwarded" || $0.hasPrefix("x-forwarded-") }
         guard !isForwarded, let host = request.host else { return false }
         return IPAddress.isLoopback(host)

@@ -15,6 +15,8 @@ package struct RequestContext: Sendable {
     let address: String
     /// Whether the browser has connected over TLS, according to the proxy.
     let isSecure: Bool
+    /// Whether the request names this machine as its host, and shows no sign of a proxy.
+    let isLocal: Bool
     package let language: Language
     /// The currency of the page's amounts. A site that shows amounts sets it before rendering the page.
     package var currency = Currency.cop
@@ -29,6 +31,7 @@ package struct RequestContext: Sendable {
         query = Form(request.query)
         address = site.authenticator.address(of: request)
         isSecure = request.header("x-forwarded-proto") == "https"
+        isLocal = Authenticator.isLocalRequest(request)
         path = request.path
         let known = site.languages.count > 1 ? site.languages : []
         let chosen = query["lang"].flatMap(Language.init(rawValue:)).flatMap { known.contains($0) ? $0 : nil }
@@ -99,7 +102,7 @@ package struct RequestContext: Sendable {
     /// Links to this page in the other languages.
     @HTMLBuilder private var languageLinks: HTML {
         for other in site.languages where other != language {
-            let link = (query.without("lang") + ["lang": other.rawValue]).link(path)
+            let link = (query.without("lang").without("token") + ["lang": other.rawValue]).link(path)
             tag("a", ["class": "language", "href": link, "lang": other.rawValue, "hreflang": other.rawValue]) {
                 other.ownName
             }
@@ -128,7 +131,7 @@ package struct RequestContext: Sendable {
 
     /// A warning that the service is not ready, so the page may be out of date.
     @HTMLBuilder private var warning: HTML {
-        if visitor.mayRead, let cause = site.service.health.report.first {
+        if visitor.mayReadOverviews, let cause = site.service.health.report.first {
             alert(
                 localized(
                     "This service is not ready, so the page may be out of date. \(cause)",

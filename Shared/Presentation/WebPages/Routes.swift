@@ -3,13 +3,23 @@ import CarameloRuntime
 /// The pages of a site, by method and path. A path segment `:id` matches any text, which becomes ``RequestContext/id``.
 package struct Routes: Sendable {
     /// The permission that a route requires.
-    package enum Permission: Sendable { case anonymous, read, change }
+    package enum Permission: Sendable {
+        case anonymous
+        /// For a page that never shows personal data. While no token is configured, it is open on the same machine.
+        case noPersonalData
+        /// Needs a credential. This is the default, so that a new page is closed.
+        case read
+        /// Needs a credential, and a form needs an author.
+        case change
+    }
 
     package typealias Handler = @Sendable (RequestContext) async throws -> Response
 
     struct Route: Sendable {
         var methods = Routes.readMethods
         var path = ""
+        /// A query parameter without which the route does not match.
+        var parameter: String?
         let permission: Permission
         var isDownload = false
         let handler: Handler
@@ -21,8 +31,11 @@ package struct Routes: Sendable {
     private var all: [Route] = []
 
     /// Adds a page. A request with the query parameter `file` counts as a download, such as the page's table as CSV.
-    package mutating func get(_ path: String, _ handler: @escaping Handler, for permission: Permission = .read) {
-        all.append(Route(path: path, permission: permission, handler: handler))
+    /// - Parameter parameter: a query parameter that selects this page instead of a later one with the same path.
+    package mutating func get(
+        _ path: String, with parameter: String? = nil, _ handler: @escaping Handler, for permission: Permission = .read
+    ) {
+        all.append(Route(path: path, parameter: parameter, permission: permission, handler: handler))
     }
 
     /// Adds a download. Without a login, the response is 401 and not a redirect, because a script would follow the
@@ -37,8 +50,11 @@ package struct Routes: Sendable {
 
     /// The route that matches a request, with the value of `:id`; `nil` if there is none.
     func find(_ request: Request) -> (route: Route, id: String)? {
-        var found = matches(request.path).first { $0.route.methods.contains(request.method) }
-        if Form(request.query)["file"] != nil { found?.route.isDownload = true }
+        let query = Form(request.query)
+        var found = matches(request.path).first { route, _ in
+            route.methods.contains(request.method) && route.parameter.map { query[$0] != nil } ?? true
+        }
+        if query["file"] != nil { found?.route.isDownload = true }
         return found
     }
 

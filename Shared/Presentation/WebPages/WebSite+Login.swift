@@ -14,6 +14,29 @@ extension WebSite {
         return response
     }
 
+    /// The response in place of a page that needs a login, while nobody can log in.
+    func tokenRequired(_ context: RequestContext) -> Response {
+        context.notice(
+            context.localized("HTTP_ADMIN_TOKEN is not set", "Falta HTTP_ADMIN_TOKEN"), .forbidden,
+            [
+                context.localized(
+                    "This page needs a login. Set HTTP_ADMIN_TOKEN to a secret of at least 16 characters in the "
+                        + "environment of \(service.name), and start it again. Everybody who knows the secret can log in.",
+                    "Esta página requiere iniciar sesión. Asigne a HTTP_ADMIN_TOKEN una clave de 16 caracteres o más "
+                        + "en el entorno de \(service.name), y reinícielo. Quien conozca la clave podrá entrar."),
+                hint(in: context.language),
+            ])
+    }
+
+    /// Logs in with the form's fields in the URL. That works only on the same machine, because a proxy would log the
+    /// token.
+    func logInByLink(_ context: RequestContext) throws -> Response {
+        guard context.isLocal else { return logInForm(context) }
+        var context = context
+        context.form = context.query
+        return try logIn(context)
+    }
+
     func logIn(_ context: RequestContext) throws -> Response {
         let name = (context.form["name"] ?? "").trimmed
         guard !name.isEmpty, name.count <= 100 else {
@@ -50,11 +73,7 @@ extension WebSite {
     )
         -> Response
     {
-        guard authenticator.hasToken else {
-            return context.notice(
-                "HTTP_ADMIN_TOKEN is not set", .forbidden,
-                ["Login is disabled: set HTTP_ADMIN_TOKEN in the environment of \(service.name)."])
-        }
+        guard authenticator.hasToken else { return tokenRequired(context) }
         let title = context.localized("Log in", "Iniciar sesión")
         return context.page(title, status) {
             tag("div", ["class": "narrow"]) {

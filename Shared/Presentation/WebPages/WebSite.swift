@@ -10,7 +10,7 @@ package struct WebSite: Sendable {
     let title: LocalizedText
     let menu: [(name: LocalizedText, path: String)]
     let languages: [Language]
-    let hint: String
+    let hint: LocalizedText
     let service: ServiceContext
     let authenticator: Authenticator
     private let files: [String: (type: String, text: String)]
@@ -26,7 +26,7 @@ package struct WebSite: Sendable {
     package init(
         _ title: LocalizedText, menu: [(name: LocalizedText, path: String)], languages: [Language] = [.english],
         style: String = "",
-        script: String = "", icon: String, hint: String, service: ServiceContext
+        script: String = "", icon: String, hint: LocalizedText, service: ServiceContext
     ) throws(ConfigurationError) {
         self.title = title
         self.menu = menu
@@ -43,6 +43,7 @@ package struct WebSite: Sendable {
     /// Returns the HTTP handler for the site's static files, its login, and the routes that `add` registers.
     package func pages(_ add: (inout Routes) -> Void) -> ServicePlan.Pages {
         var routes = Routes()
+        routes.get("/login", with: "token", logInByLink, for: .anonymous)
         routes.get("/login", logInForm, for: .anonymous)
         routes.post("/login", logIn, for: .anonymous)
         routes.post("/logout", logOut)
@@ -149,8 +150,8 @@ package struct WebSite: Sendable {
         let isAllowed =
             switch permission {
             case .anonymous: true
-            case .read: visitor.mayRead
-            case .change: visitor.mayChange
+            case .noPersonalData: visitor.mayReadOverviews
+            case .read, .change: visitor.hasCredential
             }
         if !isAllowed { throw authenticator.hasToken ? .noSession : .noToken }
     }
@@ -204,13 +205,7 @@ package struct WebSite: Sendable {
     {
         switch refusal {
         case .noToken:
-            return context.notice(
-                "HTTP_ADMIN_TOKEN is not set", .forbidden,
-                [
-                    "Set HTTP_ADMIN_TOKEN to a secret of at least 16 characters in the environment of \(service.name), and start "
-                        + "it again. Everybody who knows the secret can log in here.",
-                    "Without it, these pages can only be read, and only by a browser on the same machine. \(hint)",
-                ])
+            return tokenRequired(context)
         case .noSession where request.isReading && request.header("authorization") == nil:
             return .redirect(to: (["to": request.target] as Form).link("/login"))
         case .noSession:

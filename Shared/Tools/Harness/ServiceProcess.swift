@@ -90,6 +90,15 @@ package final class ServiceProcess: Sendable {
             status: status, headers: Dictionary(fields) { $1 }, body: parts.count > 1 ? String(parts[1]) : "")
     }
 
+    /// The setting with which a service accepts ``page(_:headers:)``.
+    package static let pageLogin = ["HTTP_ADMIN_TOKEN": pageToken]
+    private static let pageToken = "the token of these tests"
+
+    /// Requests a page with the token of ``pageLogin``.
+    package func page(_ path: String, headers: [String: String] = [:]) async throws -> TestHTTPResponse {
+        try await ask(path, headers: headers.merging(["Authorization": "Bearer \(Self.pageToken)"]) { $1 })
+    }
+
     /// Sends the bytes of a request to the operations port, and reads until the service closes the connection.
     /// - Returns: the response; `nil` if the connection stays open.
     package func exchange(_ request: String) async throws -> String? {

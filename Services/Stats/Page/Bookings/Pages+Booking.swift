@@ -52,18 +52,10 @@ extension Pages {
         }
     }
 
-    @HTMLBuilder private func resendForm(_ id: String, _ context: RequestContext) -> HTML {
-        if context.visitor.mayChange {
-            context.postForm("/booking/resend", "actions") {
-                hidden("id", id)
-                button(context.localized("Send the confirmation again", "Reenviar la confirmación"))
-            }
-        } else {
-            tag("p", ["class": "quiet"]) {
-                context.localized(
-                    "Sending the confirmation again needs a login, which HTTP_ADMIN_TOKEN enables.",
-                    "Para reenviar la confirmación hay que iniciar sesión, lo que requiere HTTP_ADMIN_TOKEN.")
-            }
+    private func resendForm(_ id: String, _ context: RequestContext) -> HTML {
+        context.postForm("/booking/resend", "actions") {
+            hidden("id", id)
+            button(context.localized("Send the confirmation again", "Reenviar la confirmación"))
         }
     }
 

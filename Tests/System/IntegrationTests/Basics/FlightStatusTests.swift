@@ -7,7 +7,7 @@ import Testing
 struct FlightStatusTests {
     @Test("appears in replies, on the command line and on the pages")
     func everywhere() async throws {
-        try await TestSystem.with(["booking-intake", "stats"]) { system in
+        try await TestSystem.with(["booking-intake", "stats"], environment: ServiceProcess.pageLogin) { system in
             let tomorrow = Timestamp.now.advanced(bySeconds: 86_400).description
             let past = "2020-01-01T15:00:00Z"
             for (id, time) in [("coming", tomorrow), ("ended", tomorrow), ("gone", past), ("never", past)] {
@@ -38,7 +38,7 @@ struct FlightStatusTests {
                 "id=coming&lang=en": "9 of 9 seats are free",
             ]
             for (query, text) in expected {
-                #expect(try await stats.get("flights?" + query).body.contains(text), "\(query)")
+                #expect(try await stats.page("/flights?" + query).body.contains(text), "\(query)")
             }
         }
     }

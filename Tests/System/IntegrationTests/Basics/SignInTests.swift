@@ -1,4 +1,5 @@
 import CarameloClient
+import CarameloContract
 import CarameloSupport
 import Testing
 
@@ -48,6 +49,63 @@ struct SignInTests {
             let page = try await trusting.ask(
                 "/letters/\(id)", headers: ana.merging(["X-Forwarded-User": "eva"]) { $1 })
             #expect(page.body.contains("ana@example.com") && !page.body.contains("by bo"))
+        }
+    }
+
+    @Test("without a token, only the pages without personal data open, and only on the same machine")
+    func noToken() async throws {
+        try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
+            let flight =
+                #"{"flight_id": "F", "destination": "San Andrés", "departs_at": "2099-01-01T14:00:00Z", "seats": 9}"#
+            #expect(try await system.ask("flight.schedule", flight).ok)
+            #expect(try await system.ask("destination.set", #"{"destination": "San Andrés", "tax": 1}"#).ok)
+            var request = SampleRequest()
+            request.more = #", "flight_id": "F""#
+            #expect(try await system.book(request).status == .confirmed)
+            let local = system.replicas(of: "stats")[0]
+            let exposed = try system.start("stats", environment: ["HTTP_HOST": "0.0.0.0"])
+            try await system.ready()
+
+            let closed = ["/booking?id=\(request.id)", "/find?text=a", "/comments", "/comments?file=csv", "/ledger"]
+            for path in closed + ["/flights?id=F", "/flights?id=F&file=csv", "/flights/?%69d=F", "/ask?question=a"] {
+                let refused = try await local.ask(path, headers: ["Accept-Language": "en"])
+                #expect(refused.status == 403 && refused.body.contains("Set HTTP_ADMIN_TOKEN"), "\(path)")
+            }
+            #expect(try await local.ask("/ask", form: ["question": "a"]).status == 403)
+
+            let open = ["/", "/rows?file=csv", "/destinations", "/publishers", "/rejections", "/revenue", "/forecast"]
+            for path in open + ["/advice", "/health", "/flights", "/flights?id="] {
+                #expect(try await local.ask(path).status == 200, "\(path)")
+                #expect(try await exposed.ask(path).status == 403, "\(path)")
+            }
+            // The audit log names the author of each change.
+            let fares = try await local.ask("/flights?destination=San%20Andr%C3%A9s&lang=en")
+            #expect(fares.status == 200 && !fares.body.contains("<h2>Changes</h2>"))
+            // Refuses a foreign host name that resolves to this machine (DNS rebinding), and proxied requests.
+            for headers in [["Host": "evil.example"], ["X-Forwarded-For": "192.0.2.1"], ["Forwarded": "for=192.0.2.1"]]
+            {
+                #expect(try await local.ask("/", headers: headers).status == 403)
+            }
+        }
+    }
+
+    @Test("a link with the token logs in to both services, but not through a proxy")
+    func link() async throws {
+        let token = "the-token-of-this-link"
+        try await TestSystem.with(["dead-letter", "stats"], environment: ["HTTP_ADMIN_TOKEN": token]) { system in
+            let stats = system.replicas(of: "stats")[0]
+            let link = "/login?name=ana&to=/health&token="
+            let login = try await stats.ask(link + token)
+            #expect(login.status == 303 && login.headers["location"] == "/health")
+            let cookie = String(try #require(login.headers["set-cookie"]).prefix { $0 != ";" })
+            let letters = try await system.replicas(of: "dead-letter")[0].ask("/letters", headers: ["Cookie": cookie])
+            #expect(letters.status == 200 && letters.body.contains(">ana<"))
+
+            let proxied = try await stats.ask(link + token, headers: ["X-Forwarded-For": "192.0.2.1"])
+            #expect(proxied.headers["set-cookie"] == nil && !proxied.body.contains(token))
+            let wrong = try await stats.ask(link + "wrong")
+            #expect(wrong.status == 401 && wrong.headers["set-cookie"] == nil)
+            #expect(!stats.logged.contains(token))
         }
     }
 

@@ -49,11 +49,12 @@ struct DeadLetterPageTests {
 
     @Test("handles HEAD like GET, lists a path's allowed methods, and recognizes IPv6 loopback hosts")
     func methods() async throws {
-        try await TestSystem.with(["dead-letter"]) { system in
-            let replica = system.replicas(of: "dead-letter")[0]
+        // Only stats has pages that open without a login.
+        try await TestSystem.with(["booking-intake", "stats"]) { system in
+            let replica = system.replicas(of: "stats")[0]
             for (request, host, start) in [
-                ("HEAD /letters", "localhost", "200"), ("HEAD /page.css", "LOCALHOST:80", "200"),
-                ("HEAD /export", "[::1]:80", "200"), ("HEAD /", "[0:0:0:0:0:0:0:1]", "200"),
+                ("HEAD /rows", "localhost", "200"), ("HEAD /page.css", "LOCALHOST:80", "200"),
+                ("HEAD /rows?file=csv", "[::1]:80", "200"), ("HEAD /", "[0:0:0:0:0:0:0:1]", "200"),
                 ("HEAD /", "[::ffff:7f00:1]", "200"), ("HEAD /", "[2001:db8::1]", "403"),
                 ("HEAD http://example.com/", "localhost", "403"), ("HEAD /nothing", "localhost", "404"),
                 ("HEAD /logout", "localhost", "405"),
@@ -62,36 +63,25 @@ struct DeadLetterPageTests {
                 #expect(
                     response.hasPrefix("HTTP/1.1 \(start) ") && response.hasSuffix("\r\n\r\n"), "\(request) \(host)")
             }
-            let refusal = try await replica.exchange("PUT /discard HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            let refusal = try await replica.exchange("PUT /ask HTTP/1.1\r\nHost: localhost\r\n\r\n")
             #expect(refusal?.contains("\r\nAllow: GET, HEAD, POST\r\n") == true)
         }
     }
 
-    @Test("without a token, the page is read-only and available only to the local machine")
+    @Test("without a token, the page is closed, also on the local machine")
     func noToken() async throws {
         try await TestSystem.with(["dead-letter"]) { system in
-            try await publish(system, "no JSON", id: "1", error: "no")
+            try await publish(system, "no JSON", id: "1", error: "no JSON")
             let id = try await ids(system, 1)[0]
-            let local = system.replicas(of: "dead-letter")[0]
-            let open = try system.start("dead-letter", environment: ["HTTP_HOST": "0.0.0.0"])
-            try await system.ready()
-            #expect(try await local.ask("/letters/\(id)").body.contains("no JSON"))
-            // Refuses a foreign host name that resolves to this machine (DNS rebinding), and proxied requests.
-            for headers in [["Host": "evil.example"], ["X-Forwarded-For": "192.0.2.1"], ["Forwarded": "for=192.0.2.1"]]
-            {
-                #expect(try await local.ask("/letters/\(id)", headers: headers).status == 403)
+            let replica = system.replicas(of: "dead-letter")[0]
+            #expect(try await replica.ask("/discard", form: ["id": id, "why": "x", "by": "x"]).status == 403)
+            let paths = ["/", "/login", "/letters", "/letters/\(id)", "/letters/\(id)/body", "/replays", "/export"]
+            for path in paths + ["/replays/x", "/replays/x/progress"] {
+                let refused = try await replica.ask(path)
+                #expect(refused.status == 403 && refused.body.contains("Set HTTP_ADMIN_TOKEN"), "\(path)")
+                #expect(!refused.body.contains("no JSON"), "\(path)")
             }
-            for replica in [local, open] {
-                let refused = try await replica.ask("/discard", form: ["id": id, "why": "x", "by": "x"])
-                #expect(refused.status == 403 && refused.body.contains("Set HTTP_ADMIN_TOKEN"))
-                #expect(try await replica.ask("/login").status == 403)
-                #expect(try await replica.ask("/livez").status == 200)
-                #expect(try await replica.ask("/metrics").status == 200)
-            }
-            for path in ["/", "/letters", "/letters/\(id)", "/letters/\(id)/body", "/replays", "/export"] {
-                let refused = try await open.ask(path)
-                #expect(refused.status == 403 && !refused.body.contains("no JSON"))
-            }
+            for path in ["/livez", "/metrics"] { #expect(try await replica.ask(path).status == 200) }
             #expect(try await ids(system, 1) == [id])
         }
     }

@@ -6,7 +6,8 @@ import Testing
 
 @Suite("Services in a euro installation", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct EuroInstallationTests {
-    private static let euro = ["CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"]
+    private static let euro = ["CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"].merging(ServiceProcess.pageLogin)
+    { $1 }
     private static let services = ["pricing", "candy-accounting", "stats"]
 
     /// Books a child on a flight from Tenerife to Madrid.
@@ -36,7 +37,7 @@ struct EuroInstallationTests {
     }
 
     private func expect(_ system: TestSystem, _ path: String, has parts: String...) async throws {
-        let page = try await system.replicas(of: "stats")[0].ask(path).body.replacing("\u{a0}", with: " ")
+        let page = try await system.replicas(of: "stats")[0].page(path).body.replacing("\u{a0}", with: " ")
         for part in parts { #expect(page.contains(part), "\(path): \(part)") }
         for word in ["peso", "COP", "$", "Bogot"] { #expect(!page.contains(word), "\(path): \(word)") }
     }
@@ -59,7 +60,7 @@ struct EuroInstallationTests {
             let delay = "2099-01-01 11:00 (Tenerife time) → 2099-01-01 11:30 (Tenerife time)"
             try await expect(system, "/flights?id=F1&lang=en", has: "Departs at 2099-01-01 11:30 (Tenerife", delay)
             try await eventually("the delay in the history") {
-                try await system.replicas(of: "stats")[0].ask("/booking?id=\(request.id)&lang=en").body.contains(delay)
+                try await system.replicas(of: "stats")[0].page("/booking?id=\(request.id)&lang=en").body.contains(delay)
             }
             try await expect(
                 system, "/booking?id=\(request.id)&lang=es", has: "11:30 (hora de Tenerife, UTC)",

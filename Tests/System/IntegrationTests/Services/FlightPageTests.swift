@@ -15,7 +15,7 @@ struct FlightPageTests {
     }
 
     private func page(_ system: TestSystem, _ path: String) async throws -> String {
-        try await system.replicas(of: "stats")[0].ask(path + "&lang=en").body
+        try await system.replicas(of: "stats")[0].page(path + "&lang=en").body
     }
 
     private func expect(_ text: String, has parts: String...) {
@@ -24,7 +24,9 @@ struct FlightPageTests {
 
     @Test("are shown for a flight, its bookings and its changes, and by the assistant")
     func flight() async throws {
-        try await TestSystem.with(["booking-intake", "pricing", "stats", "assistant", "dead-letter"]) { system in
+        try await TestSystem.with(
+            ["booking-intake", "pricing", "stats", "assistant", "dead-letter"], environment: ServiceProcess.pageLogin
+        ) { system in
             try await schedule(system, "F0", #""origin": "Cali""#)
             let terms = """
                 "origin": "Bogotá", "arrives_at": "2099-01-01T16:00:00Z", "base_fare": 9000000, "tax": 900000,
@@ -62,7 +64,7 @@ struct FlightPageTests {
 
     @Test("filter the list of flights on every page and in the download")
     func list() async throws {
-        try await TestSystem.with(["booking-intake", "stats"]) { system in
+        try await TestSystem.with(["booking-intake", "stats"], environment: ServiceProcess.pageLogin) { system in
             for number in 10..<37 { try await schedule(system, "F\(number)", #""origin": "Bogotá""#) }
             try await schedule(system, "G1", #""origin": "\"><b>""#)
             try await schedule(system, "G2", day: 2, #""origin": "Bogotá""#)
@@ -75,13 +77,14 @@ struct FlightPageTests {
             expect(second, has: "id=F35", "id=F36", "First page")
             #expect(try await page(system, path + "&file=csv").ranges(of: "scheduled").count == 27)
             expect(try await page(system, "/flights?from=2099-01-01&origin=Pasto"), has: "No flights match")
-            #expect(try await system.replicas(of: "stats")[0].ask("/flights?after=soon").status == 400)
+            #expect(try await system.replicas(of: "stats")[0].page("/flights?after=soon").status == 400)
         }
     }
 
     @Test("show the current flight of a pending booking that was moved")
     func movedWhilePending() async throws {
-        try await TestSystem.with(["booking-intake", "stats", "dead-letter"]) { system in
+        try await TestSystem.with(["booking-intake", "stats", "dead-letter"], environment: ServiceProcess.pageLogin) {
+            system in
             try await schedule(system, "F1", #""origin": "Bogotá""#)
             try await schedule(system, "F2", day: 2, #""origin": "Bogotá""#)
             var request = SampleRequest()

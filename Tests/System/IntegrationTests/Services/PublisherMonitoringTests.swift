@@ -54,7 +54,9 @@ struct PublisherMonitoringTests {
 
     @Test("dead letters show the verified login, and never an unverified name")
     func deadLetters() async throws {
-        try await TestSystem.with(["booking-intake", "dead-letter"], hasBrokerUsers: false) { system in
+        try await TestSystem.with(
+            ["booking-intake", "dead-letter"], hasBrokerUsers: false, environment: ServiceProcess.pageLogin
+        ) { system in
             let (name, url) = try await system.addPublisher("shop")
             var raw = try RawChannel(url)
             try raw.publish(message("verified", login: name), to: "bookings", key: "booking.request.\(name)")
@@ -76,9 +78,9 @@ struct PublisherMonitoringTests {
                 let shown = login ?? "unknown (the message has no user_id)"
                 #expect(letter["login"] as? String == login)
                 #expect(try await output("show", id).contains("\nlogin        \(shown)\n"))
-                #expect(try await replica.ask("/letters/\(id)").body.contains("<dt>Login</dt><dd>\(shown)</dd>"))
+                #expect(try await replica.page("/letters/\(id)").body.contains("<dt>Login</dt><dd>\(shown)</dd>"))
             }
-            for list in [try await output("list"), try await replica.ask("/letters").body] {
+            for list in [try await output("list"), try await replica.page("/letters").body] {
                 #expect(list.contains(name.prefix(12)) && !list.contains("shop-8"), "\(list)")
             }
         }

@@ -8,14 +8,15 @@ import Testing
     "The ledger in the CLI and on the pages", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct LedgerExportTests {
     private func page(_ system: TestSystem, _ path: String) async throws -> TestHTTPResponse {
-        try await system.replicas(of: "stats")[0].ask(path, headers: ["Accept-Language": "en"])
+        try await system.replicas(of: "stats")[0].page(path, headers: ["Accept-Language": "en"])
     }
 
     private func lines(_ text: String) -> [String] { text.split(whereSeparator: \.isNewline).map(String.init) }
 
     @Test("has the same rows in both, across several replies, and the same totals as PostgreSQL")
     func export() async throws {
-        try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
+        try await TestSystem.with(["booking-intake", "pricing", "stats"], environment: ServiceProcess.pageLogin) {
+            system in
             let count = 600
             try await system.load("a", count, isMixed: false)
             try await system.waitUntilSettled(count)
@@ -70,7 +71,9 @@ struct LedgerExportTests {
 
     @Test("reflects an exchange on the booking and flight pages")
     func exchange() async throws {
-        try await TestSystem.with(["booking-intake", "pricing", "stats", "dead-letter"]) { system in
+        try await TestSystem.with(
+            ["booking-intake", "pricing", "stats", "dead-letter"], environment: ServiceProcess.pageLogin
+        ) { system in
             for (day, fare) in [(1, 9_000_000), (2, 12_000_000)] {
                 let flight = """
                     {"flight_id": "F\(day)", "origin": "<b>", "destination": "San Andrés", "seats": 9,
