@@ -263,9 +263,8 @@ let editTests = [
     tests(
         "Runtime",
         [
-            "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking", "CarameloSupport", log,
-            coreMetrics,
-            lifecycle, nioCore, nioHTTP,
+            "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking", "CarameloSupport",
+            "CarameloTime", log, coreMetrics, lifecycle, nioCore, nioHTTP,
         ]),
     tests(
         "DeadLetter",

@@ -13,8 +13,9 @@ struct BookingIntake: AsyncParsableCommand {
             port: 8081,
             more: [
                 "DATABASE_URL": "PostgreSQL connection URI (postgres://postgres@127.0.0.1:5432/bookings)",
-                "REPORT_TIME_ZONE": "the time zone of dates, and of places without their own zone (America/Bogota)",
-                "SAMPLE_DESTINATIONS": "0 creates a new database without destinations; so does another CURRENCY (1)",
+                "REPORT_TIME_ZONE":
+                    "the time zone of dates, and of places without their own zone; with another CURRENCY than COP, the default applies only to dates (America/Bogota)",
+                "SAMPLE_DESTINATIONS": "1 gives a new database in COP sample destinations, for trials (0)",
                 "LOYALTY_POINT_AMOUNT":
                     "the amount in minor units that earns a point (1000000 with COP, otherwise 100)",
                 "REQUIRE_FLIGHT":

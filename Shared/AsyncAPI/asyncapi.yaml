@@ -711,7 +711,7 @@ operations:
       command has set one of its fields. The stored revision with other values is refused with
       `invalid_request`.
 
-      With the default `CURRENCY` and `SAMPLE_DESTINATIONS`, a new database contains San Andrés, Cartagena,
+      With `SAMPLE_DESTINATIONS=1` and `CURRENCY=COP`, a new database contains San Andrés, Cartagena,
       Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings to a destination whose name begins with
       `caramelo-test-` are counted only in reports for that destination.
     messages:

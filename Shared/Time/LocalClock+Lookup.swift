@@ -21,4 +21,7 @@ extension LocalClock {
     /// the installation's clock.
     /// - Parameter zone: an IANA name, such as a flight's `origin_time_zone`.
     package func forAirport(in zone: String?) -> LocalClock { zone.flatMap(Self.named) ?? self }
+
+    /// Like ``forAirport(in:)``, but for showing a flight's time: UTC if neither zone has been chosen.
+    package func shownAtAirport(in zone: String?) -> LocalClock { (isChosen ? self : .utc).forAirport(in: zone) }
 }

@@ -14,14 +14,15 @@ package struct LocalClock: Sendable {
     /// The environment variable that names the time zone of all programs.
     package static let variable = "REPORT_TIME_ZONE"
     package static let defaultName = "America/Bogota"
+    package static let utc = LocalClock(name: "UTC") { _ in 0 }
 
-    /// The name of the configured time zone.
-    /// - Parameter environment: returns the value of a variable, or nil if the variable is unset or empty.
-    package static func configuredName(in environment: (String) -> String?) -> String {
-        environment(variable) ?? defaultName
-    }
+    /// Whether the default zone can be taken for the local time of an installation that has not named a zone.
+    package static func isDefaultLocal(with currency: Currency) -> Bool { currency == .cop }
 
     package let name: String
+    /// False for the default zone in an installation where it is not the local time. The days of reports still begin in
+    /// that zone, but no local time is read in it, and no flight is shown in it.
+    package var isChosen = true
     private let offsetAtTime: @Sendable (Timestamp) -> Int
 
     /// A zone with its own rule, such as a fixed offset.

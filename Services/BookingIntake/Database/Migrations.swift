@@ -21,7 +21,7 @@ extension Database {
     /// once.
     /// - Throws: ``DependencyUnavailable``, also if the database has another currency, or
     ///   ``ServerRequirements/RequirementError``.
-    func migrate(withSampleDestinations hasSamples: Bool = true) async throws {
+    func migrate(withSampleDestinations hasSamples: Bool = false) async throws {
         try await ServerRequirements(of: self).requireForMigration()
         while try await migrateOneStep(hasSamples) {}
         try await requireOwnCurrency()

@@ -28,7 +28,7 @@ struct DestinationQueries: Sendable {
                 DestinationList(destinations: try await destinations(includesTests: includesTests))
             }
         list.currency = database.currency.code
-        list.timeZone = clock.name
+        list.timeZone = clock.isChosen ? clock.name : nil
         return query.reply(list)
     }
 

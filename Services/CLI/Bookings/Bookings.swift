@@ -27,7 +27,8 @@ struct Bookings: AsyncParsableCommand {
 
             A departure is read and shown in the time of its origin, and an arrival in the time of its destination. \
             Other times, and places without a time zone, use the installation's zone, or REPORT_TIME_ZONE if it is \
-            set. With --json, times are in UTC.
+            set. Without a chosen zone, a local time needs an offset, unless the currency is COP. With --json, times \
+            are in UTC.
 
             A command warns about a probable mistake. A terminal then asks for confirmation, and a script stops with \
             status 1 until --yes, or --force for a timetable, accepts the warning.

@@ -89,7 +89,7 @@ struct FlightTable {
     var download: PageTable {
         typealias Cell = Spreadsheet.Cell
         func time(_ time: Timestamp?, in zone: String?) -> Cell? {
-            time.map { .text(clock.forAirport(in: zone).wallTime($0).withoutZone) }
+            time.map { .text(clock.shownAtAirport(in: zone).wallTime($0).withoutZone) }
         }
         // Programs read these files, so new columns go at the end.
         var columns: [(heading: String, cell: (Flight) -> Cell?)] = [
@@ -110,7 +110,7 @@ struct FlightTable {
             (context.localized("End of sale", "Cierre de venta"), { time($0.saleEndsAt, in: $0.originTimeZone) }),
         ]
         if flights.contains(where: { $0.originTimeZone != nil || $0.destinationTimeZone != nil }) {
-            func name(_ zone: String?) -> Cell? { .text(clock.forAirport(in: zone).name) }
+            func name(_ zone: String?) -> Cell? { .text(clock.shownAtAirport(in: zone).name) }
             columns.append(
                 (context.localized("Origin time zone", "Zona horaria del origen"), { name($0.originTimeZone) }))
             columns.append(

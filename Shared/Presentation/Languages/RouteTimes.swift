@@ -11,19 +11,19 @@ package struct RouteTimes: Sendable {
     private let formatter: LocalizedFormatter
 
     /// The booking's origin and destination take precedence over the flight's.
-    /// - Parameter clock: the installation's time zone, which applies to an airport without a zone.
+    /// - Parameter clock: the installation's time zone, which applies to an airport without a zone if it is chosen.
     package init(of outcome: BookingOutcome? = nil, flight: Flight? = nil, clock: LocalClock, language: Language) {
         installation = clock
         formatter = LocalizedFormatter(language: language)
+        func airport(_ name: String?, _ zone: String?) -> (String?, LocalClock) {
+            // UTC must not be labelled as the airport's time.
+            (zone == nil && !clock.isChosen ? nil : name, clock.shownAtAirport(in: zone))
+        }
         airports = [
-            .origin: (
-                outcome?.origin ?? flight?.origin,
-                clock.forAirport(in: outcome?.originTimeZone ?? flight?.originTimeZone)
-            ),
-            .destination: (
+            .origin: airport(outcome?.origin ?? flight?.origin, outcome?.originTimeZone ?? flight?.originTimeZone),
+            .destination: airport(
                 outcome?.destination ?? flight?.destination,
-                clock.forAirport(in: outcome?.destinationTimeZone ?? flight?.destinationTimeZone)
-            ),
+                outcome?.destinationTimeZone ?? flight?.destinationTimeZone),
         ]
     }
 

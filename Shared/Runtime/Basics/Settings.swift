@@ -106,15 +106,28 @@ package struct Settings: Sendable {
     }
 
     /// The time zone that `REPORT_TIME_ZONE` names, or the default zone.
-    /// - Parameter override: a variable that takes precedence if it is set.
     /// - Throws: ``ConfigurationError`` if the system doesn't know the zone.
-    package func localClock(overriddenBy override: String? = nil) throws(ConfigurationError) -> LocalClock {
-        var variable = LocalClock.variable
-        var name = LocalClock.configuredName { Self.read(environment, $0) }
-        if let override, let value = Self.read(environment, override) { (variable, name) = (override, value) }
-        compared.record(variable, name)
-        if let override { compared.record(override, name) }
-        do { return try LocalClock(timeZone: name) } catch { throw ConfigurationError(variable, "\(error)") }
+    package func localClock() throws(ConfigurationError) -> LocalClock { try clock(namedBy: LocalClock.variable) }
+
+    /// The time zone in which passengers are told times: that of the variable `override`, or else the installation's.
+    /// It is UTC if neither has been chosen.
+    /// - Throws: ``ConfigurationError`` if the system doesn't know the zone.
+    package func localClock(overriddenBy override: String) throws(ConfigurationError) -> LocalClock {
+        let clock = try clock(namedBy: Self.read(environment, override) == nil ? LocalClock.variable : override)
+        compared.record(override, clock.name)
+        return clock.shownAtAirport(in: nil)
+    }
+
+    private func clock(namedBy variable: String) throws(ConfigurationError) -> LocalClock {
+        let name = Self.read(environment, variable)
+        do {
+            var clock = try LocalClock(timeZone: name ?? LocalClock.defaultName)
+            clock.isChosen = name != nil || LocalClock.isDefaultLocal(with: currency)
+            compared.record(variable, clock.name)
+            return clock
+        } catch {
+            throw ConfigurationError(variable, "\(error)")
+        }
     }
 
     /// The list of settings for a service's `--help`.

@@ -18,10 +18,10 @@ struct InstallationTests {
         return try await intake.handle(SampleMessage("destination.set", JSON.encode(command))).answer()
     }
 
-    @Test("a new database has the samples only in pesos, and unless they are turned off")
+    @Test("a new database has the samples only in pesos, and only on request")
     func samples() async throws {
-        for (sale, count) in [(SaleSettings(), 7), (SaleSettings(hasSampleDestinations: false), 0), (euros, 0)] {
-            try await Intake.with(sale: sale) { intake in
+        for (sale, hasSamples, count) in [(SaleSettings(), true, 7), (SaleSettings(), false, 0), (euros, true, 0)] {
+            try await Intake.with(sale: sale, hasSamples: hasSamples) { intake in
                 let list = try await intake.ask("query.destinations", "{}", as: DestinationList.self)
                 #expect(list.destinations.count == count)
                 #expect(list.currency == sale.currency.code && list.timeZone == "America/Bogota")

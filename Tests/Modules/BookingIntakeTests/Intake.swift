@@ -29,7 +29,7 @@ struct Intake: Sendable {
     }
 
     static func with(
-        sale: SaleSettings = SaleSettings(), test: String = #function,
+        sale: SaleSettings = SaleSettings(), hasSamples: Bool = true, test: String = #function,
         file: String = #fileID,
         _ body: (Intake) async throws -> Void
     ) async throws {
@@ -44,7 +44,7 @@ struct Intake: Sendable {
                     logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
                 let outbox = Outbox(database: database)
                 let intake = try Intake(url: url, outbox: outbox, sale: sale)
-                try await intake.handlers.migrate()
+                try await database.migrate(withSampleDestinations: hasSamples)
                 try await body(intake)
             } finally: {
                 try? await servers.administer("DROP DATABASE \(name) WITH (FORCE)")

@@ -43,6 +43,14 @@ struct LocalMailTests {
         return text.replacing("\u{A0}", with: " ").replacing("\u{202F}", with: " ")
     }
 
+    @Test("show UTC if neither the place nor the installation has a zone")
+    func noZone() async throws {
+        let replica = try notifications(server, ["NOTIFY_LOCALE": "en", "CURRENCY": "EUR"], intake: intake)
+        _ = try await replica.disposition(on: delivery(withoutZones(booking())))
+        let text = try lastText()
+        #expect(text.contains("10:00 AM (UTC)") && !text.contains("Bogotá") && !text.contains("UTC−5"))
+    }
+
     @Test(
         "name the place whose time they show",
         arguments: [

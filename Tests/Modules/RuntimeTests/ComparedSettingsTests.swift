@@ -1,3 +1,4 @@
+import CarameloTime
 import Testing
 
 @testable import CarameloRuntime
@@ -20,5 +21,15 @@ struct ComparedSettingsTests {
                 "CANDY_COST": "20", "REQUIRE_FLIGHT": "0", "FAST_RETRY": "0", "REPORT_TIME_ZONE": "Europe/Madrid",
                 "NOTIFY_TIME_ZONE": "Europe/Madrid", "MAIL_FOOTER": ComparedSettings.fingerprint(of: "Be early."),
             ])
+    }
+
+    @Test(
+        "have the default zone for days with every currency, but passengers are told its time only with pesos",
+        arguments: [("COP", "America/Bogota"), ("EUR", "UTC")])
+    func defaultZone(currency: String, ofMails: String) throws {
+        let settings = try Settings { ["CURRENCY": currency][$0] }
+        #expect(try settings.localClock(overriddenBy: "NOTIFY_TIME_ZONE").name == ofMails)
+        #expect(settings.compared.values["REPORT_TIME_ZONE"] == "America/Bogota")
+        #expect(try settings.localClock().name == "America/Bogota")
     }
 }

@@ -6,7 +6,7 @@ struct SaleSettings: Sendable {
     /// The amount that earns a loyalty point.
     var pointAmount = Loyalty.pointAmount(in: .cop)
     /// Whether a new database in pesos gets the sample destinations.
-    var hasSampleDestinations = true
+    var hasSampleDestinations = false
     /// Whether a request without `flight_id` is invalid. If nil, it is invalid if its destination has any flight.
     var requiresFlight: Bool?
     var maxHoldSeconds = 1_800

@@ -50,7 +50,10 @@ struct FlightDetails: ParsableArguments {
         async throws
     {
         command.origin = originUpdate
-        let day = (airports.origin.clock ?? .shown).day(of: departure)
+        if arrives.flatMap(DayMark.init) != nil, airports.origin.clock == nil {
+            throw Broker.missingZone(of: airports.origin)
+        }
+        let day = airports.origin.shownClock.day(of: departure)
         let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
         command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
         command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))

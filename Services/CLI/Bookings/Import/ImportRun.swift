@@ -69,7 +69,7 @@ struct ImportRun: Sendable {
                 "the services have not answered, so amounts are checked as \(currency): set CURRENCY to change this"
             ])
         }
-        if Installation.currency != .cop, LocalClock.configured == nil {
+        if Installation.currency != .cop, LocalClock.ofDays == nil {
             throw ImportFailure(LocalClock.unknownZone, status: 78)
         }
         if command.amounts == .pesos, !Installation.currency.isNamed(by: "peso") {

@@ -12,6 +12,7 @@ final class Installation: Sendable {
     private struct State {
         var currency: Currency?
         var timeZone: String?
+        var isKnown = false
         var hasQueryFailed = false
         var printedNotes: Set<String> = []
     }
@@ -22,23 +23,28 @@ final class Installation: Sendable {
     private let state = Locked(State())
 
     /// Whether a reply has supplied the currency and the time zone.
-    var isKnown: Bool { state.withLock { $0.timeZone != nil } }
+    var isKnown: Bool { state.withLock { $0.isKnown } }
 
     /// Whether a query has failed, and none has succeeded.
-    var hasQueryFailed: Bool { state.withLock { $0.hasQueryFailed && $0.timeZone == nil } }
+    var hasQueryFailed: Bool { state.withLock { $0.hasQueryFailed && !$0.isKnown } }
 
     /// The name of the installation's time zone.
     var timeZone: String { state.withLock { $0.timeZone } ?? LocalClock.defaultName }
 
+    /// Whether ``timeZone`` is the installation's local time; see `LocalClock.isChosen`.
+    var hasChosenZone: Bool {
+        state.withLock { $0.timeZone != nil || LocalClock.isDefaultLocal(with: $0.currency ?? .cop) }
+    }
+
     /// The currency in which amounts are read.
     static var currency: Currency { current.state.withLock { $0.currency } ?? .cop }
 
-    /// Takes the currency and the time zone from a reply. The defaults apply to releases up to 0.5, which send neither
-    /// field.
+    /// Takes the currency and the time zone from a reply.
     func adopt(_ list: DestinationList) {
         state.withLock {
             $0.currency = Currency(known: list.currency)
-            $0.timeZone = list.timeZone ?? LocalClock.defaultName
+            $0.timeZone = list.timeZone
+            $0.isKnown = true
         }
     }
 

@@ -12,14 +12,21 @@ struct Airport: Sendable {
     /// it.
     var lacksZone = false
 
-    /// The zone for input; nil if the system does not know the zone.
+    /// The zone for input; nil if none has been chosen, or if the system does not know it.
     var clock: LocalClock? { if let zone { LocalClock.named(zone) } else { LocalClock.configured } }
 
-    /// The zone for output.
-    var shownClock: LocalClock { zone.flatMap(LocalClock.named) ?? .shown }
+    /// The zone for output; UTC if none has been chosen.
+    var shownClock: LocalClock { zone.flatMap(LocalClock.named) ?? (LocalClock.isZoneChosen ? .shown : .utc) }
 
     /// The error message for the case that ``clock`` is nil.
-    var unknownZone: String { zone.map { "\(LocalClock.UnknownZone(name: $0))".printable } ?? LocalClock.unknownZone }
+    var unknownZone: String {
+        if let zone { return "\(LocalClock.UnknownZone(name: zone))".printable }
+        if LocalClock.isZoneChosen { return LocalClock.unknownZone }
+        let advice = "set \(LocalClock.variable) for all services, or write the time with an offset such as UTC+1"
+        guard let name else { return "the installation has no time zone: \(advice)" }
+        return "neither \(name.shown) nor the installation has a time zone: "
+            + "give the place one with `bookings destination set --time-zone`, \(advice)"
+    }
 
     /// The warning to show if a local time is read for this airport; nil unless ``lacksZone`` is true.
     var zoneWarning: String? {

@@ -10,20 +10,31 @@ extension LocalClock {
     /// `REPORT_TIME_ZONE` overrides the installation's zone.
     static var nameInUse: String { nameInEnvironment ?? Installation.current.timeZone }
 
-    /// The zone for input; nil if the system doesn't know it.
-    static var configured: LocalClock? { named(nameInUse) ?? (try? LocalClock(timeZone: nameInUse)) }
+    /// The zone of days; nil if the system doesn't know it.
+    static var ofDays: LocalClock? {
+        var clock = named(nameInUse) ?? (try? LocalClock(timeZone: nameInUse))
+        clock?.isChosen = isZoneChosen
+        return clock
+    }
+
+    static var isZoneChosen: Bool { nameInEnvironment != nil || Installation.current.hasChosenZone }
+
+    /// The zone for input; nil if none has been chosen, or if the system doesn't know it.
+    static var configured: LocalClock? { isZoneChosen ? ofDays : nil }
 
     /// The zone for output. If the configured zone is unknown, times are shown in UTC.
     static var shown: LocalClock {
         let installation = Installation.current
-        guard let configured else {
+        guard let ofDays else {
             installation.printOnce("\(unknownZone), so times are in UTC.")
-            return LocalClock(name: "UTC") { _ in 0 }
+            return .utc
         }
         if nameInEnvironment == nil, installation.hasQueryFailed {
             installation.printOnce("booking-intake has not answered, so days and times are in the default zone, UTC−5.")
+        } else if !ofDays.isChosen {
+            installation.printOnce("the installation has no \(variable), so days and times are in UTC−5.")
         }
-        return configured
+        return ofDays
     }
 
     static var unknownZone: String {
@@ -33,7 +44,12 @@ extension LocalClock {
 
     /// The zone of imported times that have no offset; nil means Colombia's zone. An installation in Colombian pesos
     /// always uses Colombia's zone, because the generated id of an imported sale depends on its time.
-    static var ofImports: LocalClock? { Installation.currency == .cop ? nil : configured }
+    static var ofImports: LocalClock? { Installation.currency == .cop ? nil : ofDays }
+
+    /// Whether an imported time has a time of day without an offset, although no zone has been chosen for it.
+    static func lacksZone(forImported text: String) -> Bool {
+        !isZoneChosen && text.contains(":") && !ImportTime.hasZone(text)
+    }
 }
 
 extension Timestamp {

@@ -106,7 +106,8 @@ extension Broker {
         throw refusal(of: field, "must be a date with a time of day, such as \"2040-12-01 14:30\"")
     }
 
-    private static func missingZone(of airport: Airport) -> ExitCode {
+    /// Prints why a local time at an airport cannot be read, and returns the exit status.
+    static func missingZone(of airport: Airport) -> ExitCode {
         Output.error.line("bookings: \(airport.unknownZone)")
         return ExitCode(78)
     }

@@ -24,6 +24,9 @@ struct TimetableTimeReader {
         let departureDay = departure.map { (row.units.zones[column] ?? airports.origin.shownClock).day(of: $0) }
         // If the departure also ends in `+1`, both suffixes are UTC offsets instead of day marks.
         let mark = column == .arrivesAt && DayMark(row[.departsAt] ?? "") == nil ? DayMark(text) : nil
+        if mark != nil, row.units.zones[column] ?? airports.origin.clock == nil {
+            throw remark(column, "counts days from the local date of departure, but \(airports.origin.unknownZone)")
+        }
 
         guard let clock = Self.timeOfDay(mark?.time ?? text) else {
             text = plainDate(text, column)
@@ -114,7 +117,7 @@ struct TimetableTimeReader {
         case .unclear(let problem):
             let needsOrder = if case .day = date(text, column) { false } else { order == nil }
             throw remark(column, problem + (needsOrder ? ", or add --dates dmy or --dates mdy" : ""))
-        case .needsZone: throw remark(column, "needs an offset: \(airport.unknownZone)")
+        case .needsZone: throw remark(column, "is a local time, but \(airport.unknownZone)")
         case .unreadable:
             if row.cells[.date] != nil { throw remark(column, "must be a time of day, such as 14:30") }
             let problem = ImportDate.problem(ofSerial: text)

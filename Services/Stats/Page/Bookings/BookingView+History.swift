@@ -19,7 +19,7 @@ extension BookingView {
                     }
                 }
                 tag("p", ["class": "quiet"]) {
-                    context.localized("Times are local: ", "Las horas son locales: ") + clock.wallTime(.now).zone + "."
+                    context.localized("Times are in ", "Las horas están en ") + clock.wallTime(.now).zone + "."
                 }
             } else {
                 noReplyNote(context.localized("The history", "El historial"), by: "booking-intake")

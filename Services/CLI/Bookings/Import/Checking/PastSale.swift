@@ -65,6 +65,9 @@ struct PastSaleReader {
         }
         guard !text.isEmpty, !text.isPlaceholder else { return refuse("is missing") }
         if let problem = ImportDate.problem(ofSerial: text) { return refuse(problem) }
+        if LocalClock.lacksZone(forImported: text) {
+            return refuse("is a local time, but \(Airport().unknownZone), or add --time-zone")
+        }
         switch ImportTime(text, order: order) {
         case .time(var time):
             if let zone = LocalClock.ofImports, !ImportTime.hasZone(text) {

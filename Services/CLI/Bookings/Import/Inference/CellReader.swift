@@ -79,7 +79,10 @@ struct CellReader {
         -> String
     {
         let unit = column.heading.unit
-        let zone = zones[column.index] ?? rules.zone ?? (field == .expiresAt ? nil : .ofImports)
+        let stated = zones[column.index] ?? rules.zone
+        // Such a time is left for `PastSaleReader` to refuse.
+        if stated == nil, field == .confirmedAt, LocalClock.lacksZone(forImported: text) { return text }
+        let zone = stated ?? (field == .expiresAt ? nil : .ofImports)
         // An expiry needs a zone, so a date order alone is not enough to convert it.
         let isConvertibleByOrder = unit.order != nil && field != .expiresAt
         guard zone != nil || isConvertibleByOrder,

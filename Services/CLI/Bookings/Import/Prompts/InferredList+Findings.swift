@@ -77,7 +77,7 @@ extension Layout {
         if let zone = column.heading.unit.zone ?? rules.zone?.name {
             return "times in \(column.heading.shown) are read as \(zone)"
         }
-        if field == .expiresAt { return nil }
+        if field == .expiresAt || !LocalClock.isZoneChosen { return nil }
         let zone = LocalClock.ofImports?.name ?? "Colombia's (UTC-5)"
         return "times in \(column.heading.shown) have no zone, and are read as \(zone): "
             + "--time-zone sets another zone"

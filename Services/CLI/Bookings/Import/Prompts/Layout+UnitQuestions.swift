@@ -52,11 +52,11 @@ extension Layout {
         guard rules.zone == nil, heading.unit.zone.flatMap(LocalClock.init(typed:)) == nil, hasLocalTimes(column),
             heading.unit.zone != nil || !heading.remarks.isDisjoint(with: [.unknown, .zone])
         else { return nil }
-        let choices = [
+        let usual =
             LocalClock.ofImports.map { Choice("the times are in \($0.name)", Setting(.timeZone, $0.name)) }
-                ?? Choice("the times are Colombian time", Setting(.timeZone, "UTC-5")),
-            Choice("the times are in another zone, such as UTC+1", Setting(.timeZone, ""), placeholder: "ZONE"),
-        ]
+            ?? Choice("the times are Colombian time", Setting(.timeZone, "UTC-5"))
+        let other = Choice("the times are in another zone, such as UTC+1", Setting(.timeZone, ""), placeholder: "ZONE")
+        let choices = LocalClock.isZoneChosen ? [usual, other] : [other]
         return Question("the text in brackets in \(heading.shown) may name a time zone", choices)
     }
 
