@@ -2,9 +2,6 @@
 #   helm upgrade --install caramelo helm/caramelo -f helm/caramelo/values-production.yaml -f your-values.yaml
 # There are no passwords here: it names Secrets that you create (see docs/operating/production.md).
 
-# The samples have fares and taxes that nobody has entered.
-sampleDestinations: false
-
 image:
   repository: registry.example.com/caramelo
   # Pin what you have tested:

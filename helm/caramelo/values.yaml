@@ -3,15 +3,17 @@
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 6
+defaultsRevision: 7
 
 # The airline's currency and time zone, for all services and Jobs (docs/operating/currency.md). Choose both before the
 # first start: the database keeps its first currency.
 # An ISO 4217 code with two decimals, such as EUR. Empty: COP.
 currency: ""
-# An IANA name, such as Europe/Madrid. Empty: REPORT_TIME_ZONE under `env`, or else America/Bogota.
+# An IANA name, such as Europe/Madrid. Empty: REPORT_TIME_ZONE under `env`, or else America/Bogota with COP. With
+# another currency, a local time is then refused unless its place has a zone.
 timeZone: ""
-# false: a new database has no destinations. With a currency other than COP, it never has any.
+# Whether a trial's new database in COP gets sample destinations. A trial is an installation with neither
+# rabbitmq.urlSecret nor postgresql.urlSecret. Any other new database has no destinations.
 sampleDestinations: true
 # The amount that earns a loyalty point, in hundredths of the currency. Unset: 1000000 with COP, otherwise 100.
 # loyaltyPointAmount: 100
@@ -179,7 +181,8 @@ redis:
 bundledSecret: ""
 
 smtp:
-  # The Secret whose key `url` is SMTP_URL. Empty: notifications are only logged.
+  # The Secret whose key `url` is SMTP_URL. Empty: mails wait in their queue, except in a trial, which logs them.
+  # services.notifier.env.MAIL_WITHOUT_SERVER overrules that with `wait` or `log`.
   urlSecret: ""
   # The sender, such as Caramelo <bookings@example.com>; needed with urlSecret.
   from: ""
@@ -285,10 +288,6 @@ figuresIngress:
   host: ""
   tlsSecret: ""
   from: []
-
-# `helm test` books under this address, waits for the outcome, and cancels. The address gets mails if mail is on.
-# If a booking needs a flight, the test only requests a quote. Without any destination, it only requests the report.
-testEmail: helm-test@example.com
 
 # The load of the Job that verifies your own chaos experiments (docs/operating/chaos.md): its duration, and its commands
 # a second.

@@ -30,9 +30,3 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value: {name: AMQP_TOPOLOGY, value: check}
-  # The sample destinations have fares and taxes that nobody has entered.
-  - target: {kind: Deployment, name: caramelo-booking-intake}
-    patch: |
-      - op: add
-        path: /spec/template/spec/containers/0/env/-
-        value: {name: SAMPLE_DESTINATIONS, value: "0"}

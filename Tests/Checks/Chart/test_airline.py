@@ -1,4 +1,4 @@
-"""Checks the values for the currency, the time zone, the sample destinations and the loyalty points."""
+"""Checks the values for the currency, the time zone, the loyalty points, and the defaults of a trial."""
 
 import pytest
 
@@ -8,6 +8,7 @@ from .support import production_page
 
 SHARED = {"CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"}
 OF_INTAKE = {"SAMPLE_DESTINATIONS": "0", "LOYALTY_POINT_AMOUNT": "2000000"}
+TRIAL = {"SAMPLE_DESTINATIONS": "1", "MAIL_WITHOUT_SERVER": "log"}
 VALUES = {"currency": "EUR", "timeZone": "Europe/Madrid", "sampleDestinations": False, "loyaltyPointAmount": 2_000_000}
 ALL_PODS = {"assistant": {"enabled": True}, "doctor": {"enabled": True}, "brokerSetup": {"adminSecret": "admin"},
             "rabbitmq": {"bundled": False, "urlSecret": "broker"}}
@@ -27,12 +28,26 @@ def test_nothing_is_set_by_default():
 
 
 def test_zone_of_one_service():
-    found = _settings(chart.render(values={"services": {"stats": {"env": ZONE}}}))
+    found = _settings(chart.render(values=ALL_PODS | {"services": {"stats": {"env": ZONE}}}))
     assert {name: dict(variables) for name, variables in found.items() if variables} == {"stats": ZONE}
 
 
-def test_production_has_no_samples():
-    assert ("SAMPLE_DESTINATIONS", "0") in _settings(production_page())["booking-intake"]
+@pytest.mark.parametrize("values, expected", [
+    ({}, TRIAL),
+    ({"smtp": {"urlSecret": "mail", "from": "bookings@example.com"}}, {"SAMPLE_DESTINATIONS": "1"}),
+    ({"sampleDestinations": False, "defaults": {"env": {"MAIL_WITHOUT_SERVER": "wait"}}},
+     {"SAMPLE_DESTINATIONS": "0", "MAIL_WITHOUT_SERVER": "wait"}),
+    ({"postgresql": {"urlSecret": "database"}}, {}),
+    ({"rabbitmq": {"bundled": False, "urlSecret": "broker"}}, {})], ids=str)
+def test_only_a_trial_has_samples_and_logs_mails(values: dict, expected: dict) -> None:
+    found = _settings(chart.render(values=values))
+    assert dict(found["booking-intake"] + found["notifier"]) == expected
+    assert ("has no destinations" in chart.notes(values)) == (expected.get("SAMPLE_DESTINATIONS") != "1")
+    assert ("will never be sent" in chart.notes(values)) == (expected == TRIAL)
+
+
+def test_production_is_no_trial() -> None:
+    assert not TRIAL.keys() & {name for variables in _settings(production_page()).values() for name, _ in variables}
 
 
 @pytest.mark.parametrize("values", [{"timeZone": "Europe/Lisbon", "defaults": {"env": ZONE}}, {"currency": "euro"},
@@ -51,5 +66,5 @@ def _settings(objects: list) -> dict:
         for container in spec.get("template", {}).get("spec", spec).get("containers", []):
             if "caramelo:" in container["image"] and container["name"] != "report":
                 found[container["name"]] = sorted((variable["name"], variable["value"]) for variable in container["env"]
-                                                  if variable["name"] in SHARED | OF_INTAKE)
+                                                  if variable["name"] in SHARED | OF_INTAKE | TRIAL)
     return found

@@ -52,7 +52,6 @@ def test_other_templates_read_the_same_text():
     env = {"REQUIRE_FLIGHT": True, "FAST_RETRY": True, "SAMPLE_DESTINATIONS": False, "LOYALTY_POINT_AMOUNT": 2_000_000}
     objects = by_key(chart.render(values={"defaults": {"env": env}, "sampleDestinations": False, "loyaltyPointAmount": 2_000_000,
                                           "doctor": {"enabled": True}}))
-    assert "bookings quote" in objects["Pod", "caramelo-test"]["spec"]["containers"][0]["command"][-1]
     assert _variables(objects["CronJob", "caramelo-doctor"]["spec"]["jobTemplate"])["FAST_RETRY"] == "1"
 
 

@@ -18,7 +18,6 @@ from .support import by_key, difference, production_page, read, write_yaml
 HERE = pathlib.Path(__file__).resolve().parent
 CASES = {path.stem: path for path in sorted((HERE / "cases").glob("*.yaml"))}
 OVERLAYS = ["dev", "production"]
-REQUIRED = {"env": {"REQUIRE_FLIGHT": "1"}}
 # Values that must be refused, and a word that the error message must contain.
 REFUSED = [
     ({"imag": {"tag": "1"}}, "imag"),
@@ -72,15 +71,11 @@ def test_notes_name_the_test_command():
     assert "helm test caramelo" in chart.notes({})
 
 
-@pytest.mark.parametrize("values, flights, books", [
-    ({}, [], True), ({}, [{"flight_id": "AV1"}], False),
-    ({"defaults": REQUIRED}, [], False), ({"services": {"booking-intake": REQUIRED}}, [], False),
-    ({"defaults": REQUIRED, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, [{"flight_id": "AV1"}], True)])
-def test_helm_test_books_only_if_no_flight_is_required(values, flights, books):
+@pytest.mark.parametrize("values", [{}, {"defaults": {"env": {"REQUIRE_FLIGHT": "0"}}}], ids=str)
+def test_helm_test_only_asks_for_a_quote(values: dict) -> None:
     *shell, script = by_key(chart.render(values=values))["Pod", "caramelo-test"]["spec"]["containers"][0]["command"]
-    replies = f"""destination) echo '"Bogotá"';; flight) echo '{json.dumps({"flights": flights})}';;"""
-    commands = output_of(*shell, f"bookings() {{ case $1 in {replies} *) echo $1;; esac; }}\n{script}").split()
-    assert commands == (["request", "cancel"] if books else ["quote"])
+    bookings = """bookings() { case $1 in destination) echo '"Bogotá"';; *) echo $1;; esac; }"""
+    assert output_of(*shell, f"{bookings}\n{script}").split() == ["quote"]
 
 
 @pytest.mark.parametrize("values, word", REFUSED)

@@ -87,7 +87,7 @@ lose_disks() {
     in_cluster delete pod caramelo-{rabbitmq,redis}-0 --now
     eventually has_first_statistics
     are_ready
-    books
+    sells_seat
 }
 
 fails_without_notifier() {

@@ -21,8 +21,8 @@ with_own_servers() {
     in_cluster create secret generic caramelo-redis --from-literal=url=rediss://:secret@servers:6380/0
     in_cluster create secret generic caramelo-ca --from-file="$scratch/ca.crt"
     install -f helm/caramelo/values-production.yaml --set defaults.autoscaling.type=none,monitoring.enabled=false \
-        --set-string services.booking-intake.env.BROKER_FAILOVER_SECONDS=30
-    books
+        --set-string services.booking-intake.env.BROKER_FAILOVER_SECONDS=30,services.notifier.env.MAIL_WITHOUT_SERVER=log
+    passes_helm_test
     are_ready
 }
 
@@ -78,7 +78,7 @@ loses_broker() {
     under_load 120 lose_node stays_lost
     # A service also starts while a node of its URL is gone.
     in_cluster delete pod -l app.kubernetes.io/component=booking-intake --field-selector spec.nodeName=kube-1
-    books
+    passes_helm_test
 }
 
 # consumes_requests_through BROKER: if no replica of booking-intake does, all replicas are sent to their next node.

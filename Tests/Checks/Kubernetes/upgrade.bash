@@ -19,8 +19,7 @@ install_previous() {
     unpack_chart "$version"
     previous=$(previous_image)
     helm install caramelo "$scratch/$version/helm/caramelo" -n "$namespace" --set "$(image_values "$previous")"
-    books
-    are_ready
+    cancels_first_booking
     in_cluster exec deployment/caramelo-pricing -- bookings --version >"$scratch/previous-runs"
 }
 

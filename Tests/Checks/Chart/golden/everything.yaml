@@ -2394,15 +2394,7 @@ spec:
               echo "booking-intake and stats answer. To test pricing too, register a destination and repeat the test."
               exit
           fi
-          list_flights() { flights=$(bookings flight list --destination="$destination" --json --timeout 10); }
-          retry list_flights
-          case $flights in *'"flight_id"'*)
-              retry bookings quote --destination="$destination" --timeout 10
-              exit
-          esac
-          id=helm-test-$(cat /proc/sys/kernel/random/uuid)
-          retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
-          bookings cancel "$id" --timeout 60
+          retry bookings quote --destination="$destination" --timeout 10
       env:
         - name: RABBITMQ_PASSWORD
           valueFrom:
@@ -2411,8 +2403,6 @@ spec:
               key: rabbitmq-password
         - name: AMQP_URL
           value: amqp://caramelo:$(RABBITMQ_PASSWORD)@caramelo-rabbitmq:5672/
-        - name: EMAIL
-          value: helm-test@example.com
         - name: TLS_CA_FILE
           value: /etc/caramelo/ca.crt
         - name: TLS_CERT_FILE
@@ -2766,6 +2756,8 @@ spec:
               value: parentbased_traceidratio
             - name: OTEL_TRACES_SAMPLER_ARG
               value: '0.05'
+            - name: SAMPLE_DESTINATIONS
+              value: '1'
             - name: TLS_CA_FILE
               value: /etc/caramelo/ca.crt
             - name: TLS_CERT_FILE

@@ -1,4 +1,5 @@
 {{- include "caramelo.values" . }}
+{{- /* A quote passes through booking-intake and pricing, and leaves no sale, refund or mail. */}}
 {{- /* Servers and services may still be starting. The login may not register a destination, and early images lack jq. */}}
 {{- $script := `retry() {
     tries=0
@@ -18,21 +19,7 @@ if [ -z "$destination" ]; then
     echo "booking-intake and stats answer. To test pricing too, register a destination and repeat the test."
     exit
 fi
-` }}
-{{- /* A booking that needs a flight would take a real seat. A quote also passes through booking-intake and pricing. */}}
-{{- $quote := `retry bookings quote --destination="$destination" --timeout 10` }}
-{{- $booking := `id=helm-test-$(cat /proc/sys/kernel/random/uuid)
-retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
-bookings cancel "$id" --timeout 60` }}
-{{- $byFlights := printf `list_flights() { flights=$(bookings flight list --destination="$destination" --json --timeout 10); }
-retry list_flights
-case $flights in *'"flight_id"'*)
-    %s
-    exit
-esac
-%s` $quote $booking }}
-{{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
-{{- $script = print $script (dig (toString ($intake.env).REQUIRE_FLIGHT) $byFlights (dict "1" $quote "0" $booking)) }}
+retry bookings quote --destination="$destination" --timeout 10` }}
 {{- $login := dict "user" "upstream" }}
 {{- with .Values.rabbitmq.urlSecret }}
 {{- $login = dict "secretEnv" (include "caramelo.testLogins" .) }}
@@ -52,7 +39,7 @@ metadata:
     checkov.io/skip1: CKV_K8S_8=it runs once and ends
     checkov.io/skip2: CKV_K8S_9=likewise
 spec:
-  {{- include "caramelo.clientPod" (dict "root" . "name" "booking" "user" $login.user "secretEnv" $login.secretEnv "script" $script "env" (dict "EMAIL" .Values.testEmail) "memory" "128Mi") | nindent 2 }}
+  {{- include "caramelo.clientPod" (dict "root" . "name" "booking" "user" $login.user "secretEnv" $login.secretEnv "script" $script "env" (dict) "memory" "128Mi") | nindent 2 }}
 
 {{/* The logins of which the test needs one. The argument is the Secret's name. */}}
 {{- define "caramelo.testLogins" -}}
