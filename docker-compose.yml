@@ -1,14 +1,14 @@
 # The whole system in containers:
-#   docker compose up --wait                                 # in a clone, this first builds the image
+#   MAIL_WITHOUT_SERVER=log docker compose up --wait         # a trial; in a clone, this first builds the image
 #   docker compose run --rm bookings --help                  # docs/integrating/first-booking.md books a seat
 #   docker compose up --wait --scale pricing=3
 #   docker compose run --rm chaos                            # verifies the guarantees while you kill services
 #   docker compose --profile assistant up --wait             # answers questions: docker compose run --rm bookings ask "…"
 #   HTTP_ADMIN_TOKEN='16 characters or more' docker compose up --wait   # with the pages: http://127.0.0.1:8084 and :8086
-#   docker compose up --wait rabbitmq postgres redis         # the servers alone, for services started by hand
 #   docker compose --profile observability up --wait         # Grafana at http://127.0.0.1:3000, Prometheus at :9090
 #   OTEL_EXPORTER_OTLP_ENDPOINT=http://jaeger:4318 docker compose --profile observability up --wait   # traces: http://127.0.0.1:16686
-#   SMTP_URL='smtp://mail:1025?starttls=never' docker compose --profile mail up --wait   # mails: http://127.0.0.1:8025
+#   SMTP_URL='smtp://mail:1025?starttls=never' MAIL_FROM=trial@example.com docker compose --profile mail up --wait   # mails: http://127.0.0.1:8025
+# For a real installation, follow docs/operating/compose.md, which generates the broker's password.
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
 # By default, Docker never rotates logs, which share their disk with the servers' data.
@@ -28,8 +28,8 @@ x-service: &service
   mem_limit: 512m
 
 x-environment: &environment
-  AMQP_URL: amqp://guest:guest@rabbitmq:5672/
-  # Choose both before the first start. Empty: COP and America/Bogota.
+  AMQP_URL: amqp://guest:${RABBITMQ_PASSWORD:-guest}@rabbitmq:5672/
+  # Choose both before the first start. Empty: COP, and with COP America/Bogota (docs/operating/currency.md).
   CURRENCY: ${CURRENCY:-}
   REPORT_TIME_ZONE: ${REPORT_TIME_ZONE:-}
   LOG_LEVEL: ${LOG_LEVEL:-info}
@@ -57,6 +57,9 @@ services:
     restart: unless-stopped
     logging: *logging
     environment:
+      # The broker reads the password only at its first start.
+      RABBITMQ_DEFAULT_USER: guest
+      RABBITMQ_DEFAULT_PASS: ${RABBITMQ_PASSWORD:-guest}
       # RabbitMQ 4 drops a message after 20 deliveries by default. Its default disk limit is too low to flush its log.
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: >-
         -rabbit disk_free_limit 1000000000
@@ -73,6 +76,7 @@ services:
       timeout: 60s # the command starts Erlang, which takes many seconds on a busy machine
       start_period: 5m
       retries: 20
+  # PostgreSQL and Redis have no password, so they publish no port.
   postgres:
     image: ${POSTGRES_IMAGE:-postgres:18}
     entrypoint: [sh, /check-volume.sh, postgresql, /var/lib/postgresql/data, POSTGRES_IMAGE, docker-entrypoint.sh]
@@ -84,7 +88,6 @@ services:
       POSTGRES_HOST_AUTH_METHOD: trust
       # The images of PostgreSQL 18 and later expect the volume elsewhere unless this is set.
       PGDATA: /var/lib/postgresql/data
-    ports: ["127.0.0.1:${POSTGRES_PORT:-5432}:5432"]
     volumes: ["postgres:/var/lib/postgresql/data", *check-volume]
     healthcheck:
       # By TCP, because during the first setup PostgreSQL already answers at its socket.
@@ -99,7 +102,6 @@ services:
     command: ["redis-server", "--appendonly", "yes", "--appendfsync", "always", "--maxmemory-policy", "noeviction"]
     restart: unless-stopped
     logging: *logging
-    ports: ["127.0.0.1:${REDIS_PORT:-6379}:6379"]
     volumes: ["redis:/data", *check-volume]
     healthcheck:
       test: ["CMD", "redis-cli", "ping"]
@@ -149,7 +151,9 @@ services:
       <<: *environment
       NOTIFY_LOCALE: ${NOTIFY_LOCALE:-es}
       SMTP_URL: ${SMTP_URL:-}
-      MAIL_FROM: ${MAIL_FROM:-Caramelo <bookings@example.com>}
+      MAIL_FROM: ${MAIL_FROM:-}
+      # Without SMTP_URL, mails wait in their queue. `log` logs them instead, for trials.
+      MAIL_WITHOUT_SERVER: ${MAIL_WITHOUT_SERVER:-}
       MAIL_CONTACT: ${MAIL_CONTACT:-}
       MAIL_TEST_BOOKINGS: ${MAIL_TEST_BOOKINGS:-0}
       MAIL_FOOTER: ${MAIL_FOOTER:-}
@@ -184,10 +188,20 @@ services:
     <<: *command
     entrypoint: [bookings]
     command: [--help]
+    environment:
+      <<: *environment
+      BROKER_ADMIN_URL: http://guest:${RABBITMQ_PASSWORD:-guest}@rabbitmq:15672
   # The verifier, which sends a load and checks its results. Arguments of `docker compose run` replace `command`.
   chaos:
     <<: *command
-    entrypoint: [caramelo-chaos, --amqp-url, "amqp://guest:guest@rabbitmq:5672/", "--yes", --report, /tmp]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        exec caramelo-chaos --amqp-url - --yes --report /tmp "$$@" <<END
+        $$AMQP_URL
+        END
+      - chaos
     command: [--seconds, "60", --rate, "50"]
     volumes: ["chaos-report:/tmp"]
 

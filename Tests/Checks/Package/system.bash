@@ -43,15 +43,16 @@ eventually() {
 
 # Sets a variable in a file of settings: set_variable FILE NAME VALUE
 set_variable() {
-    sed -i "s|^#\?$2=.*|$2=$3|" "$root/etc/caramelo/$1.env"
+    sed -i "/^#\?$2=/d" "$root/etc/caramelo/$1.env"
+    echo "$2=$3" >>"$root/etc/caramelo/$1.env"
 }
 
 # Starts a service with its unit's command and settings, as an unprivileged user, but without the sandbox.
 start_service() {
     local unit=$root/usr/lib/systemd/system/caramelo@.service settings command files
     command=$(sed -n "s/^ExecStart=//p" "$unit")
-    mapfile -t files < <(sed -n "s|^EnvironmentFile=|$root|p" "$unit")
-    mapfile -t settings < <(cat "${files[@]//%i/$1}" | grep '^[A-Z]')
+    mapfile -t files < <(sed -n "s|^EnvironmentFile=-\?|$root|p" "$unit")
+    mapfile -t settings < <(grep -hs '^[A-Z]' "${files[@]//%i/$1}")
     setpriv --no-new-privs chroot --userspec=61234:61234 --groups= "$root" \
         env -i PATH=/usr/bin:/bin "${settings[@]}" "${command//%i/$1}" >>"$work/$1.log" 2>&1 &
     running[$1]=$!
@@ -86,12 +87,21 @@ configure() {
     set_variable common AMQP_URL "$AMQP_URL"
     set_variable common CURRENCY EUR
     set_variable common REPORT_TIME_ZONE Europe/Madrid
-    set_variable common SAMPLE_DESTINATIONS 0
+    set_variable notifier MAIL_WITHOUT_SERVER log
     set_variable booking-intake DATABASE_URL "$DATABASE_URL"
     set_variable stats REDIS_URL "$REDIS_URL"
     # The folder's last ports are for services.
     port=$(($(<"$work/servers/port") + 6))
     for index in "${!services[@]}"; do set_variable "${services[index]}" HTTP_PORT $((port + index)); done
+}
+
+# opens_with_generated_token SERVICE PATH
+opens_with_generated_token() {
+    local file=$root/etc/caramelo/$1.token page
+    page=http://127.0.0.1:$(sed -n 's/^HTTP_PORT=//p' "$root/etc/caramelo/$1.env")$2
+    [[ $(stat -c %a "$file") == 600 && $(curl -s --noproxy '*' -o /dev/null -w '%{http_code}' "$page") == 303 ]] &&
+        [[ $(sed 's/^HTTP_ADMIN_TOKEN=/Authorization: Bearer /' "$file" |
+            curl -s --noproxy '*' -H @- -o /dev/null -w '%{http_code}' "$page") == 200 ]]
 }
 
 start_services() {
