@@ -150,10 +150,9 @@ final class Projection: Sendable {
                 Int(chunk.confirmedFrom?.milliseconds ?? 0),
             ]
         }
-        let recent = checkpoint.recent.map { [$0.first, $0.last, $0.decided] + $0.cancelled } ?? []
         let texts = [
             gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? "",
-            recent.map(String.init).joined(separator: " "), virtualHost, isFirstDelivery ? "1" : "0",
+            checkpoint.recent?.argument ?? "", virtualHost, isFirstDelivery ? "1" : "0",
             "\(Int(periods.observation / .milliseconds(1)))",
         ]
         let arguments = numbers.map { "\($0)" } + texts + chunks.map { "\($0)" }
@@ -161,6 +160,12 @@ final class Projection: Sendable {
         latest.withLock { $0 = max($0, result.version) }
         if result.mustSweep { try await sweep() }
         return result
+    }
+
+    /// Whether one of these outcomes or cancellations is not counted.
+    func lacks(_ outcomes: RecentOutcomes) async throws -> Bool {
+        try await checkingAvailability { try await readConnection.evaluate(Scripts.lacks, [outcomes.argument]) }.int
+            == 1
     }
 
     /// Deletes the keys of earlier generations in small steps, so that Redis is never blocked for long.
@@ -208,6 +213,11 @@ final class Projection: Sendable {
             throw DependencyUnavailable("Redis", error)
         }
     }
+}
+
+extension RecentOutcomes {
+    /// The form that `Scripts/events.lua` reads.
+    fileprivate var argument: String { ([first, last, decided] + cancelled).map(String.init).joined(separator: " ") }
 }
 
 /// Redis is a cluster, where a script may use only keys that it declares and that are on one node.

@@ -14,7 +14,9 @@ enum Scripts {
     /// Counts events.
     static let count = script(Embedded.count_lua)
     /// Reconciles the statistics with a checkpoint.
-    static let checkpoint = script(Embedded.series_lua + Embedded.checkpoint_lua)
+    static let checkpoint = script(Embedded.series_lua + Embedded.events_lua + Embedded.checkpoint_lua)
+    /// Returns 1 if one of the ``RecentOutcomes`` in `ARGV[1]` is not counted, else 0.
+    static let lacks = script(Embedded.events_lua + "return first_missing_event(ARGV[1]) and 1 or 0")
     /// Reads the ``StatisticsState``.
     static let state = script(Embedded.series_lua + Embedded.state_lua)
     /// Reads the statistics of a report.

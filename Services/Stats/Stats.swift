@@ -35,15 +35,16 @@ struct Stats: AsyncParsableCommand {
                 address: address, virtualHost: service.settings.virtualHost, timeZone: clock.name,
                 currency: service.settings.currency, isChild: service.isChild)
             let currency = InstallationCurrency(CurrencyMismatch(service))
-            let forecasts = Forecasts(projection: projection, clock: clock)
             let durability = DurabilityCheck(address: address, logger: service.logger)
             let commentQueries = QueryClient.forComments(service)
-            let pages = try Pages(forecasts, currency, commentQueries, service)
+            let lag = LagCheck(projection, dueOutcomes: commentQueries.dueOutcomes)
+            let forecasts = Forecasts(projection: projection, clock: clock, isLagging: { try await lag.isLagging() })
+            let pages = try Pages(forecasts, lag, currency, commentQueries, service)
             let counting = Counting(
                 projection: projection, clock: clock, currency: currency,
                 periods: ReconciliationPeriods(isFast: service.settings.fastRetry), logger: service.logger)
             let queries = [
-                Handler(\.queryReport) { try await report($0, projection, commentQueries) },
+                Handler(\.queryReport) { try await report($0, lag, commentQueries) },
                 Handler(\.queryForecast) { $0.reply(try await forecasts.forecast($0.message)) },
                 Handler(\.queryAdvice) { $0.reply(try await forecasts.advice($0.message)) },
             ]
@@ -57,7 +58,8 @@ struct Stats: AsyncParsableCommand {
                 ], prepare: projection.prepare, probe: projection.probe(service.health), recheck: projection.prepare,
                 jobs: { broker in
                     [
-                        ExpectedToday(forecasts: forecasts).job, durability.job(broker.health),
+                        ExpectedToday(forecasts: Forecasts(projection: projection, clock: clock)).job,
+                        durability.job(broker.health),
                         projection.loginCheck(at: address, broker.health),
                     ]
                 }, pages: pages.all)
@@ -80,13 +82,13 @@ extension RedisAddress {
 
 /// Handles `query.report`. A publisher sends the query with its own routing key, and sees only its own bookings.
 private func report(
-    _ received: Received<ReportQuery>, _ projection: Projection, _ commentQueries: QueryClient
+    _ received: Received<ReportQuery>, _ lag: LagCheck, _ commentQueries: QueryClient
 ) async throws
     -> Disposition
 {
     var query = received.message
     if let publisher = received.publisher { query.publisher = publisher }
-    var report = try await projection.report(query, listsPublishers: true)
+    var report = try await lag.report(query, listsPublishers: true)
     await commentQueries.addCommentStatistics(to: &report, query)
     report.limitPublishers()
     return received.reply(report)

@@ -908,8 +908,8 @@ operations:
     description: |-
       A booking is counted on the date of its outcome in `REPORT_TIME_ZONE` (by default America/Bogota). A
       cancellation is subtracted from the date of the confirmation. A rejected request is counted for its
-      destination only if the destination is registered. While the statistics are being rebuilt, the report
-      contains `"rebuilding": true`.
+      destination only if the destination is registered. While the statistics are being rebuilt or lag behind
+      the bookings, the report contains `"rebuilding": true`.
 
       `sold` and `refunded` are intended for accounting: neither value changes after the period has ended.
     messages:

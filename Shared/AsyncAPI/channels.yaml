@@ -267,7 +267,7 @@ queryCustomer:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 querySettled:
   address: query.settled
-  description: 'From `stats verify` to booking-intake: count the bookings that have an outcome.'
+  description: 'From stats to booking-intake: count the bookings that have an outcome.'
   messages:
     querySettled: {$ref: requests.yaml#/querySettled}
   bindings: {$ref: common.yaml#/channelBindings/bookings}

@@ -255,7 +255,7 @@ queryCustomer:
 querySettled:
   name: query.settled
   title: Settled bookings query
-  summary: 'From `stats verify` to booking-intake: count the bookings that have an outcome.'
+  summary: 'From stats to booking-intake: count the bookings that have an outcome.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

@@ -2,12 +2,12 @@ import CarameloContract
 import CarameloLanguages
 
 extension Sentences {
-    /// Returns the sentences for all reports, preceded by a warning if the statistics are being rebuilt.
+    /// Returns the sentences for all reports, preceded by a warning if the statistics are incomplete.
     mutating func reports(_ sentence: (inout Sentences, Result<Report>, ReportQuery) -> String) -> String? {
         let isRebuilding = facts.contains { $0.value(Report.self)?.rebuilding == true }
         let warning = localized(
-            "The figures are being rebuilt, so some may be missing. ",
-            "Las cifras se están recalculando; pueden faltar. ")
+            "The figures are being rebuilt or lag behind, so some may be missing. ",
+            "Las cifras se están recalculando o van atrasadas; pueden faltar. ")
         let text = each(Report.self) { sentences, result in
             guard case .report(let query) = sentences.facts[result.index].query else { return "" }
             return sentence(&sentences, result, query)

@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Reads the ``RecentOutcomes`` for the checkpoints of this replica. The cost depends on the recent sales only.
+/// Reads the ``RecentOutcomes`` for reports, and for the checkpoints of this replica. The cost depends on the recent
+/// sales only.
 actor RecentOutcomesReader {
     private let database: Database
     /// The highest booking number and the time of this replica's latest checkpoints, oldest first.
@@ -11,6 +12,10 @@ actor RecentOutcomesReader {
     /// find began within fewer checkpoints than this.
     private static let maxMarks = 10
     private static let maxCancellations = 500
+    /// A report that lacks an outcome of this age lags. Events normally reach stats within a second.
+    private static let reportDelay = Duration.seconds(10)
+    /// The number of outcomes that a report is checked against, and the number of bookings that are read to find them.
+    private static let reportWindow = (outcomes: 2_000, bookings: 100_000)
 
     init(database: Database) { self.database = database }
 
@@ -33,6 +38,22 @@ actor RecentOutcomesReader {
             first: first, last: range.int("last"), decided: range.int("decided"),
             cancelled: cancellations(since: start.time, olderThan: age))
         return outcomes.decided == 0 && outcomes.cancelled.isEmpty ? nil : outcomes
+    }
+
+    /// The latest outcomes and cancellations that stats should have counted by now.
+    func dueInReports() async throws -> RecentOutcomes {
+        let range = try await database.run(
+            """
+            SELECT count(*) AS decided, coalesce(min(number), 0) AS first, coalesce(max(number), 0) AS last FROM (
+                SELECT number FROM (
+                    SELECT number, status, accepted_at, settled_at FROM bookings
+                    ORDER BY number DESC LIMIT \(constant: Self.reportWindow.bookings)) newest
+                WHERE status <> 'pending' AND greatest(accepted_at, settled_at) < \(ago: Self.reportDelay)
+                ORDER BY number DESC LIMIT \(constant: Self.reportWindow.outcomes)) due
+            """)[0]
+        return try await RecentOutcomes(
+            first: range.int("first"), last: range.int("last"), decided: range.int("decided"),
+            cancelled: cancellations(since: Timestamp(milliseconds: 0), olderThan: Self.reportDelay))
     }
 
     /// Stands for the checkpoints before this replica's start, as far back as the marks would reach.

@@ -8,8 +8,10 @@ struct StatisticsQueries: Sendable {
 
     /// Handles `query.settled`.
     func handle(_ query: Received<SettledQuery>) async throws -> Disposition {
+        guard let chunk = query.message.chunk else {
+            return query.reply(try await RecentOutcomesReader(database: database).dueInReports())
+        }
         let last = try await BookingNumbers.last(in: database)
-        let chunk = query.message.chunk
         var reply = SettledAnswer(lastBooking: last, settled: try await checksums(ofChunk: chunk))
         let next = try await BookingNumbers.first(from: (chunk + 1) * SettledChunk.size, in: database)
         reply.nextChunk = next.map { $0 / SettledChunk.size }

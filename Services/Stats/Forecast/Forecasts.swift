@@ -6,6 +6,8 @@ import CarameloTime
 struct Forecasts: Sendable {
     let projection: Projection
     let clock: LocalClock
+    /// Whether the statistics lack recent bookings.
+    var isLagging: @Sendable () async throws -> Bool = { false }
 
     /// Forecasts the bookings from today on.
     /// - Parameters:
@@ -15,6 +17,7 @@ struct Forecasts: Sendable {
         _ query: ForecastQuery, listsDestinations: Bool = true, pageSize: Int = Page.size
     ) async throws -> Forecast {
         let today = clock.day(of: .now)
+        let isLagging = try await isLagging()
         var counts = try await projection.dailyCounts(of: query.destination, before: today)
         // Only the total of all destinations shows whether sales had paused.
         let all = query.destination == nil ? counts : try await projection.dailyCounts(of: nil, before: today)
@@ -34,7 +37,7 @@ struct Forecasts: Sendable {
             collected: .init(bookings, times: counts.perBooking(\.collected)),
             candies: .init(bookings, times: counts.perBooking(\.candies)),
             daily: demand.daily.enumerated().map { .init(day: today.advanced(by: $0.offset), .init($0.element)) },
-            destinations: page, next: next, rebuilding: counts.isRebuilding ? true : nil)
+            destinations: page, next: next, rebuilding: counts.isRebuilding || isLagging ? true : nil)
     }
 
     /// The reply to `query.advice`: how many candies to buy, and which fares to change.
@@ -49,6 +52,7 @@ struct Forecasts: Sendable {
         candies: Advice.Candies, fares: [(destination: String, advice: FareAdvice)], isRebuilding: Bool
     ) {
         let days = FareAdvice.days
+        let isLagging = try await isLagging()
         var counts = try await projection.dailyCounts(of: nil, before: clock.day(of: .now))
         counts.markUnknown(counts.pauses)
         let bookings = Demand(history: counts.sum, days: days).total
@@ -58,7 +62,7 @@ struct Forecasts: Sendable {
         let fares = await mapYielding(counts.histories) {
             (destination: $0, advice: FareAdvice(Demand(history: $1, days: days)))
         }
-        return (candies, fares, counts.isRebuilding)
+        return (candies, fares, counts.isRebuilding || isLagging)
     }
 
     /// Maps the destinations with `body`, and regularly yields to other tasks.

@@ -39,7 +39,7 @@ extension Pages {
         _ days: ClosedRange<Day>, _ context: RequestContext, by unit: ReportUnit? = nil, listsPublishers: Bool = false
     ) async throws -> Report {
         let query = ReportQuery(destination: context.destination, from: days.lowerBound, to: days.upperBound, by: unit)
-        return try await projection.report(query, listsPublishers: listsPublishers)
+        return try await lag.report(query, listsPublishers: listsPublishers)
     }
 
     /// The menu of periods, with the selected destination.
@@ -98,14 +98,14 @@ extension Pages {
         }
     }
 
-    /// A warning that the statistics are incomplete; empty unless they are being rebuilt.
+    /// A warning that the statistics are incomplete; empty if they are complete.
     /// - Parameter isRebuilding: the field `rebuilding` of a reply.
     @HTMLBuilder func rebuildingNote(_ isRebuilding: Bool?, _ context: RequestContext) -> HTML {
         if isRebuilding == true {
             alert(
                 context.localized(
-                    "The statistics are being rebuilt: some bookings are still missing here.",
-                    "Las cifras se están recalculando: todavía faltan algunas reservas."))
+                    "The statistics are being rebuilt or lag behind: some bookings are still missing here.",
+                    "Las cifras se están recalculando o van atrasadas: todavía faltan algunas reservas."))
         }
     }
 

@@ -11,6 +11,7 @@ import Logging
 /// and the ledger come from booking-intake.
 struct Pages: Sendable {
     let projection: Projection
+    let lag: LagCheck
     let forecasts: Forecasts
     let forecastCache: ForecastCache
     let currency: InstallationCurrency
@@ -26,7 +27,7 @@ struct Pages: Sendable {
 
     /// - Throws: `ConfigurationError` if a token is too short or a URL is invalid.
     init(
-        _ forecasts: Forecasts, _ currency: InstallationCurrency, _ commentQueries: QueryClient,
+        _ forecasts: Forecasts, _ lag: LagCheck, _ currency: InstallationCurrency, _ commentQueries: QueryClient,
         _ service: ServiceContext
     )
         throws(ConfigurationError)
@@ -34,6 +35,7 @@ struct Pages: Sendable {
         self.currency = currency
         self.commentQueries = commentQueries
         projection = forecasts.projection
+        self.lag = lag
         self.forecasts = forecasts
         forecastCache = ForecastCache(forecasts)
         queries = QueryClient("stats page", of: service, timeout: .seconds(5))

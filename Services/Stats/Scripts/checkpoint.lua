@@ -39,27 +39,6 @@ local function ask(from, to, why)
     redis.call('HDEL', C, 'wanted')
     return reply(from, to, why)
 end
--- The number of set bits from one place to another. Redis 6 counts whole bytes only.
-local function count_bits(key, from, to)
-    local first_byte, last_byte = math.floor(from / 8), math.floor(to / 8)
-    local count = redis.call('BITCOUNT', key, first_byte, last_byte)
-    for place = first_byte * 8, from - 1 do count = count - redis.call('GETBIT', key, place) end
-    for place = to + 1, last_byte * 8 + 7 do count = count - redis.call('GETBIT', key, place) end
-    return count
-end
--- The number of counted events of one kind in a range of booking numbers.
-local function count_events(kind, first, last)
-    local size, count = PART_SIZE * PARTS_OF_CHUNK, 0
-    local chunks = redis.call('ZRANGEBYSCORE', prefix() .. 'chunks', math.floor(first / size), math.floor(last / size))
-    for _, chunk in ipairs(first <= last and chunks or {}) do
-        local from, to = math.max(0, first - chunk * size), math.min(size - 1, last - chunk * size)
-        count = count + count_bits(prefix() .. 'seen:' .. kind .. ':' .. chunk, from, to)
-    end
-    return count
-end
-local function count_outcomes(first, last)
-    return count_events('confirmed', first, last) + count_events('rejected', first, last)
-end
 -- Whether a booking was counted whose number PostgreSQL has skipped.
 local function has_lost_booking()
     for first, last in ARGV[11]:gmatch('(%d+)%-(%d+)') do
@@ -82,17 +61,6 @@ local function record_restart()
     if not id or id == get('run_id') then return end
     if get('run_id') then redis.call('HSET', C, 'restarted', number, 'missed_at', now()) end
     redis.call('HSET', C, 'run_id', id)
-end
--- The lowest booking number whose outcome or cancellation may not be counted; nil if all are counted.
-local function first_missing_event(outcomes)
-    local recent, missing = {}, nil
-    for value in outcomes:gmatch('%d+') do recent[#recent + 1] = tonumber(value) end
-    if #recent == 0 then return nil end
-    if count_outcomes(recent[1], recent[2]) < recent[3] then missing = recent[1] end
-    for i = 4, #recent do
-        if count_events('cancelled', recent[i], recent[i]) == 0 then missing = math.min(missing or last, recent[i]) end
-    end
-    return missing
 end
 -- Like 'first_missing_event', but ignores events that are merely late. Only a restart or a failover loses Redis's latest
 -- writes, and the same events must stay missing without a backlog. A checkpoint's events are already 'quiet' ms late.

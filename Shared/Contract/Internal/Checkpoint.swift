@@ -116,7 +116,7 @@ package struct FiguresCheckpoint: Codable, Sendable, Equatable {
     }
 }
 
-/// What was decided during the last few checkpoints, without the last seconds, whose events may be in flight. Unlike a
+/// The latest outcomes and cancellations, without those of the last seconds, whose events may be in flight. Unlike a
 /// ``SettledChunk``, it can be compared with the statistics while sales continue.
 package struct RecentOutcomes: Codable, Sendable, Equatable {
     /// The first and the last booking number of a range.
@@ -135,21 +135,22 @@ package struct RecentOutcomes: Codable, Sendable, Equatable {
     }
 }
 
-/// The query `query.settled`, with which `stats verify` fetches one ``SettledChunk`` from booking-intake.
+/// The query `query.settled`, with which `stats verify` fetches one ``SettledChunk`` from booking-intake. Without a
+/// chunk, the reply is the ``RecentOutcomes`` that a report must include.
 package struct SettledQuery: TableMessage, Decodable {
     /// The index of the chunk, from 0.
-    package var chunk = 0
+    package var chunk: Int?
 
-    /// Creates a query for the first chunk.
+    /// Creates a query for the recent outcomes.
     package init() {}
 
     /// Creates a query for the chunk with this index.
     package init(chunk: Int) { self.chunk = chunk }
 
-    package static let fields = [MessageField("chunk", required: \Self.chunk, Rules.chunk)]
+    package static let fields = [MessageField("chunk", \Self.chunk, Rules.chunk)]
 }
 
-/// The reply to `query.settled`.
+/// The reply to `query.settled` for a chunk.
 package struct SettledAnswer: Codable, Sendable, Equatable {
     /// The highest booking number, or 0 if there are no bookings.
     package let lastBooking: Int

@@ -71,7 +71,8 @@ public struct Advice: Codable, Sendable, Equatable {
     public let fares: [Fare]
     /// The cursor of the next page of fares. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
-    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
+    /// True while the statistics are incomplete, because they are being rebuilt or lag behind the bookings;
+    /// otherwise nil.
     public let rebuilding: Bool?
 
     /// Creates a page of recommendations. Omit `next` for the last page.

@@ -105,7 +105,8 @@ public struct Forecast: Codable, Sendable, Equatable {
     public let destinations: [Line]
     /// The cursor of the next page of destinations. Repeat the query with this value in `after`. Nil on the last page.
     public let next: String?
-    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
+    /// True while the statistics are incomplete, because they are being rebuilt or lag behind the bookings;
+    /// otherwise nil.
     public let rebuilding: Bool?
 
     /// Creates a page of a forecast. Omit `next` for the last page.

@@ -118,7 +118,8 @@ public struct Report: Codable, Sendable, Equatable {
     public var publishers: [PublisherLine]?
     /// The ISO 4217 code of the amounts' currency.
     public var currency = Contract.currency
-    /// True while the statistics are being rebuilt, and may therefore be incomplete; otherwise nil.
+    /// True while the statistics are incomplete, because they are being rebuilt or lag behind the bookings;
+    /// otherwise nil.
     public var rebuilding: Bool?
     /// The statistics of each day, week or month, oldest first; nil unless the query sets ``ReportQuery/by``.
     public var periods: [Report]?

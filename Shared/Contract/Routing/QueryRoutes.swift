@@ -34,8 +34,8 @@ package struct QueryRoutes: Sendable {
             details: """
                 A booking is counted on the date of its outcome in `REPORT_TIME_ZONE` (by default America/Bogota). A
                 cancellation is subtracted from the date of the confirmation. A rejected request is counted for its
-                destination only if the destination is registered. While the statistics are being rebuilt, the report
-                contains `"rebuilding": true`.
+                destination only if the destination is registered. While the statistics are being rebuilt or lag behind
+                the bookings, the report contains `"rebuilding": true`.
 
                 `sold` and `refunded` are intended for accounting: neither value changes after the period has ended.
                 """))
@@ -92,7 +92,7 @@ package struct QueryRoutes: Sendable {
         .query, RoutingKey.querySettled, SettledQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,
         documentation: .init(
             title: "Settled bookings query",
-            summary: "From `stats verify` to booking-intake: count the bookings that have an outcome.", isInternal: true
+            summary: "From stats to booking-intake: count the bookings that have an outcome.", isInternal: true
         ))
 
     package let queryAlike = TypedRoute(

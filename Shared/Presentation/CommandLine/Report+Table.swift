@@ -128,6 +128,8 @@ extension Report {
 extension Output {
     /// Warns that the statistics are incomplete, if a reply says that they are being rebuilt.
     package func warnIfRebuilding(_ rebuilding: Bool?) {
-        if rebuilding == true { line(styled("The statistics are being rebuilt, and are not complete yet.", .yellow)) }
+        if rebuilding == true {
+            line(styled("The statistics are being rebuilt or lag behind, and are not complete yet.", .yellow))
+        }
     }
 }

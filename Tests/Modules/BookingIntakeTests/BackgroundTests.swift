@@ -134,6 +134,20 @@ struct BackgroundTests {
         }
     }
 
+    @Test("names the outcomes that a report must include, without those whose events may be in flight")
+    func dueOutcomes() async throws {
+        try await Intake.with { intake in
+            let reader = RecentOutcomesReader(database: intake.database)
+            #expect(try await reader.dueInReports() == RecentOutcomes(first: 0, last: 0, decided: 0, cancelled: []))
+            try await intake.book()
+            try await intake.book(SampleRequest(flight: "none"))
+            try await intake.book()
+            try await intake.execute("UPDATE bookings SET accepted_at = '2020-01-01', settled_at = '2020-01-01'")
+            try await intake.execute("UPDATE bookings SET settled_at = now() + interval '1 hour' WHERE number = 3")
+            #expect(try await reader.dueInReports() == RecentOutcomes(first: 1, last: 2, decided: 2, cancelled: []))
+        }
+    }
+
     @Test("replays bookings for a rebuild without names, and publishes no outcome again")
     func rebuild() async throws {
         try await Intake.with { intake in

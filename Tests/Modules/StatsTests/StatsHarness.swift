@@ -13,6 +13,8 @@ struct StatsHarness {
     private let address: RedisAddress
     private let counting: Counting
 
+    var projection: Projection { counting.projection }
+
     /// - Parameters:
     ///   - currency: the setting `CURRENCY`.
     ///   - other: a harness whose Redis database this harness shares.

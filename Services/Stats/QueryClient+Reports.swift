@@ -2,11 +2,16 @@ import CarameloClient
 import CarameloContract
 import CarameloRuntime
 
-/// Queries the statistics of passengers' comments, which booking-intake stores in its database.
+/// What reports need from booking-intake's database: the statistics of passengers' comments, and the latest outcomes.
 extension QueryClient {
     /// A client with a short timeout, so that reports stay fast while booking-intake is unavailable.
     static func forComments(_ service: ServiceContext) -> QueryClient {
         QueryClient("stats comments", of: service, timeout: .seconds(1), breaker: CircuitBreaker(pause: .seconds(5)))
+    }
+
+    /// The outcomes that the statistics must include; nil if the query fails.
+    func dueOutcomes() async -> RecentOutcomes? {
+        try? await ask(RoutingKey.querySettled, SettledQuery(), as: RecentOutcomes.self).get()
     }
 
     /// Nil if the query fails.
