@@ -168,7 +168,7 @@ def test_clerk_finds_a_booking_and_its_flight(browser, publish):
 
     browser.assert_readable("figures-booking", FAMILY[0][0], FLIGHT, "(UTC−5)", "marta@example.com → marta.ruiz@example.com", "Eva Ruiz")
     browser.press("Reenviar la confirmación")
-    browser.assert_readable("figures-resent", "El correo va en camino")
+    browser.assert_readable("figures-resent", "El correo está en cola")
     browser.press("English")
     browser.assert_readable("figures-booking-english", "the flight was rescheduled", "Trip total")
     browser.press(FLIGHT)

@@ -12,7 +12,7 @@ struct FlightChange {
     let before: Flight?
     let airports: FlightAirports
 
-    /// Prints the flight, what has changed, and who gets a mail.
+    /// Prints the flight, what has changed, and for whom a mail is queued.
     func write(_ queries: QueryClient) async {
         let output = Output.standard
         let id = command.flightID
@@ -33,7 +33,9 @@ struct FlightChange {
         // Erased bookings have a seat, but no address.
         let unreachable = await queries.passengers(PassengersQuery(flightID: id))?.count(where: \.email.isEmpty) ?? 0
         let mailed = max(before.seatsTaken - unreachable, 0)
-        output.line("\(NumberFormat.passengers(mailed)) will get a mail with the new time.")
-        if unreachable > 0 { output.line("\(NumberFormat.passengers(unreachable)) without an address will not.") }
+        output.line("A mail with the new time is queued for \(NumberFormat.passengers(mailed)).")
+        if unreachable > 0 {
+            output.line("\(NumberFormat.passengers(unreachable)) without an address cannot be mailed.")
+        }
     }
 }

@@ -27,7 +27,7 @@ struct Resend: AsyncParsableCommand {
         try confirmation.confirm("Resend", target, broker)
         try await broker.execute(BookingResend(requestID: id)) { queries in
             let summary = await queries.summary(ofID: id)
-            Output.standard.line("\(summary?.title ?? "The booking") will be mailed again.")
+            Output.standard.line("\(summary?.title ?? "The booking"): the mail is queued.")
             summary?.writeFacts()
         }
     }

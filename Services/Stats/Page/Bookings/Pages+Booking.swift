@@ -31,8 +31,8 @@ extension Pages {
             if context.query["resent"] != nil {
                 tag("p", ["class": "good", "role": "status"]) {
                     context.localized(
-                        "The mail is on its way. It appears in the history once the mail server has answered.",
-                        "El correo va en camino. Aparece en el historial cuando el servidor de correo responda.")
+                        "The mail is queued. It appears in the history once the mail server has answered.",
+                        "El correo está en cola. Aparece en el historial cuando el servidor de correo responda.")
                 }
             }
             view.currentState

@@ -19,7 +19,7 @@ struct ClerkPromptTests {
                 "request --name Ana --age 30 --email a@example.com --destination Cali --flight AV1")
             let late = try await system.command("flight schedule AV1 --departs 2099-12-31T23:00 \(longTimeout)")
             #expect(late.contains("9 seats") && late.contains("31 December 2099, 23:00 UTC−5"), "\(late)")
-            #expect(late.contains("1 passenger will get a mail"), "\(late)")
+            #expect(late.contains("is queued for 1 passenger."), "\(late)")
             #expect(try await system.command("flight schedule AV1 --seats 5").contains("Nobody gets a mail"))
             try await system.command("flight schedule AV1 --departs 2099-12-31", status: 1)
 
