@@ -21,7 +21,6 @@ extension Notifications {
     ///   server.
     func start(_ service: ServiceContext) async throws {
         if service.isChild { return try await prepare() }
-        if let standby { return await standby.start() }
         let connecting = Task { try await prepare() }
         let timer = Task.after(Self.startTimeout) { connecting.cancel() }
         defer { timer.cancel() }
@@ -29,7 +28,7 @@ extension Notifications {
     }
 
     func jobs(_ broker: BrokerAccess, peers: Peers) -> [BackgroundJob] {
-        guard let mailer else { return standby.map { [$0.job] } ?? [] }
+        guard let mailer else { return [] }
         return [
             job("mail reports", every: .milliseconds(250)) { await self.reports.publish() },
             job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) {
@@ -59,20 +58,11 @@ extension Notifications {
 
     /// Adds the mail server's state to the reply to a health query.
     func describe(_ health: inout ServiceHealth) async {
-        guard let monitor = mailer?.monitor else { return health.dependencies.append(absentServer) }
+        guard let monitor = mailer?.monitor else { return health.dependencies.append(MailWithoutServer.log.server) }
         let state = await monitor.state()
         var server = ServiceHealth.Dependency("mail", problem: state.problem, note: state.note)
         server.usage = monitor.usage()
         health.dependencies.append(server)
-    }
-
-    private var absentServer: ServiceHealth.Dependency {
-        let state = standby?.state ?? .logging
-        var server = ServiceHealth.Dependency(
-            "mail", problem: nil, note: state.reason ?? "SMTP_URL is not set: mails are only logged")
-        server.usage = ServiceHealth.Usage(isConfigured: false)
-        server.usage?.isOnStandby = state.knowsSender
-        return server
     }
 
     /// Creates a periodic job that ends when the shutdown begins, so that it never runs concurrently with ``finish()``.

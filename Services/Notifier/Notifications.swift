@@ -6,7 +6,7 @@ import Logging
 import ServiceLifecycle
 
 /// The handler of notifier's queues. It waits for a mail's turn, asks ``MailRules`` what to do, sends the mail, and
-/// checks the mail afterwards. Without `SMTP_URL` it only logs.
+/// checks the mail afterwards. With ``MailWithoutServer/log`` it only logs.
 ///
 /// A message is acknowledged only if its work is finished, or if the remaining work is in a queue.
 final class Notifications: Sendable {
@@ -19,8 +19,6 @@ final class Notifications: Sendable {
 
     /// Nil if `SMTP_URL` is not set.
     let mailer: Mailer?
-    /// Nil if `SMTP_URL` is set, and in the quarantine's child process.
-    let standby: Standby?
     let reports: MailReporter
     let backlog = MailBacklog()
     private let intake: any Intake
@@ -30,12 +28,11 @@ final class Notifications: Sendable {
     private let currencyMismatch: CurrencyMismatch
 
     init(
-        mail: MailSettings?, standby: Standby? = nil, intake: any Intake, retrySchedule: RetrySchedule,
+        mail: MailSettings?, intake: any Intake, retrySchedule: RetrySchedule,
         currency: Currency, logger: Logger
     ) {
         let reports = MailReporter(intake)
         self.reports = reports
-        self.standby = standby
         self.intake = intake
         self.logger = logger
         currencyMismatch = CurrencyMismatch(own: currency, logger: logger)
@@ -59,7 +56,6 @@ final class Notifications: Sendable {
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func handle(_ received: ReceivedEvent<Notification>) async throws -> Disposition {
-        if await standby?.allowsLogging() == false { return .requeue }
         let delivery = received.delivery
         var event = received.message
         if event.kind == .resent { event.occurredAt = intake.now }
@@ -147,9 +143,6 @@ final class Notifications: Sendable {
             memory.withLock { $0.recordSent(mail, for: event.id, sequences: sequences) }
             log(mail.parts, mail: mail.isUpdated ? "sent with the booking's current state" : "sent")
             return nil
-        case .dropped:
-            log(mail.parts, mail: "dropped: too many wait for this address")
-            return .done()
         case .notSent(let disposition): return disposition
         case .inDoubt(let next):
             memory.withLock { $0.recordDoubt(about: mail, for: event.id) }

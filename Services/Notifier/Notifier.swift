@@ -4,8 +4,7 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// The notifier service. It tells customers about outcomes and changes, and welcomes new customers, by e-mail or only
-/// in the log.
+/// The notifier service. It tells customers about outcomes and changes, and welcomes new customers, by e-mail.
 @main
 struct Notifier: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,8 +13,9 @@ struct Notifier: AsyncParsableCommand {
         discussion: Settings.help(
             port: 8085,
             more: [
-                "SMTP_URL": "smtp[s]://[user:password@]host[:port][?starttls=required|opportunistic|never]; unset: "
-                    + "notifications are logged only (unset)",
+                "SMTP_URL": "smtp[s]://[user:password@]host[:port][?starttls=required|opportunistic|never] (unset)",
+                "MAIL_WITHOUT_SERVER":
+                    "without SMTP_URL: wait leaves the mails in their queues; log logs and discards them (wait)",
                 "SMTP_TOKEN_FILE":
                     "file with an OAuth access token (XOAUTH2), in place of a password; read for each mail (unset)",
                 "MAIL_FROM":
@@ -29,8 +29,8 @@ struct Notifier: AsyncParsableCommand {
                     "name sent in EHLO (the host name if it is fully qualified, otherwise MAIL_FROM's domain)",
                 "MAIL_CONNECTIONS": "maximum mails that a replica sends at a time, each on its own connection (8)",
                 "MAIL_HOURLY_LIMIT":
-                    "mails per address, hour and replica. With 500, mails 501 to 1,000 are deferred; later "
-                    + "confirmations, rejections and welcome mails are dropped, but never changes or cancellations (500)",
+                    "mails per address, hour and replica. Further confirmations, rejections and welcome mails "
+                    + "become dead letters; requested changes and cancellations are deferred (500)",
                 "MAIL_TEST_BOOKINGS": "1 also sends the mails of the verifier's and the benchmark's bookings (0)",
                 "MAIL_COMMENT_URL":
                     "feedback page that confirmations link to, such as https://example.com/comment?id={request_id} (unset)",
@@ -43,9 +43,9 @@ struct Notifier: AsyncParsableCommand {
     func run() async {
         await runService("notifier", defaultPort: 8085) { service in
             let mail = try MailSettings(service.settings)
-            let standby = mail == nil && !service.isChild ? Standby(service) : nil
+            if try MailWithoutServer(service.settings) == .wait, mail == nil { return .leavingMails(service) }
             let notifications = Notifications(
-                mail: mail, standby: standby, intake: RemoteIntake(service),
+                mail: mail, intake: RemoteIntake(service),
                 retrySchedule: service.retrySchedule, currency: service.settings.currency, logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
@@ -57,6 +57,7 @@ struct Notifier: AsyncParsableCommand {
                 // A single mail usually fails because of its recipient. `MailServerMonitor` reports when all mails
                 // fail.
                 subscription.failuresAreStalls = false
+                subscription.isLastResort = mail == nil
                 return subscription
             }
             let health = Subscription(healthOf: .notifier, service, dependency: "mail") { health in
@@ -66,7 +67,7 @@ struct Notifier: AsyncParsableCommand {
             }
             return ServicePlan(
                 mails + [health], prepare: { try await notifications.start(service) }, probe: notifications.probe,
-                standby: { standby?.state.reason }, jobs: { notifications.jobs($0, peers: service.peers) },
+                jobs: { notifications.jobs($0, peers: service.peers) },
                 finish: { _ in await notifications.finish() },
                 hangLimit: .seconds(notifications.mailer == nil ? 300 : 1_500))
         }

@@ -62,7 +62,7 @@ package enum MetricDescriptions {
         "caramelo.rejected.bookings": "Requests rejected.",
         "caramelo.takings.cents": "Prices of the confirmed bookings, in the currency's minor unit.",
 
-        "caramelo.dropped.mails": "Mails not sent, because too many wait for their address.",
+        "caramelo.waiting.mails": "Messages in the queues of mails, as counted by a replica without a mail server.",
         "caramelo.delayed.mails": "Mails deferred because their address has reached the hourly limit.",
         "caramelo.throttled.mails": "Delivery attempts that the mail server refused because of a rate limit.",
 

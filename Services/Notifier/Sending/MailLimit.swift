@@ -2,17 +2,11 @@ import CarameloContract
 import CarameloLocking
 
 /// Limits the mails per address and hour, so that bookings cannot be used to flood a mailbox.
-///
-/// Up to `maxPerHour` mails are sent, and as many again are deferred. Further mails are dropped, because they would be
-/// retried for days and delay all other mails.
 final class MailLimit: Sendable {
-    enum Decision { case send, wait, drop }
-
     private struct Hour {
         var begin: ContinuousClock.Instant
-        /// The counts of sent and of deferred mails. The key is the hash of the address, which saves memory.
+        /// The counts of sent mails. The key is the hash of the address, which saves memory.
         var mails: [Int: Int] = [:]
-        var waiting: [Int: Int] = [:]
     }
 
     let maxPerHour: Int
@@ -24,19 +18,13 @@ final class MailLimit: Sendable {
     }
 
     /// Decides whether a mail may be sent, and counts it. The case of the address is ignored.
-    /// - Parameter mustWait: true if the mail must not be dropped, for example because it was deferred before.
-    func admit(_ address: String, mustWait: Bool, at time: ContinuousClock.Instant = .now) -> Decision {
+    func admit(_ address: String, at time: ContinuousClock.Instant = .now) -> Bool {
         hour.withLock { hour in
             if time - hour.begin >= .seconds(3_600) { hour = Hour(begin: time) }
             let key = Self.key(address)
-            if hour.mails[key, default: 0] < maxPerHour {
-                hour.mails[key, default: 0] += 1
-                return .send
-            }
-            if mustWait { return .wait }
-            if hour.waiting[key, default: 0] >= maxPerHour { return .drop }
-            hour.waiting[key, default: 0] += 1
-            return .wait
+            guard hour.mails[key, default: 0] < maxPerHour else { return false }
+            hour.mails[key, default: 0] += 1
+            return true
         }
     }
 
@@ -52,20 +40,20 @@ final class MailLimit: Sendable {
 }
 
 extension Notification {
-    /// How the hourly limit treats a mail.
-    enum LimitPolicy { case unlimited, neverDropped, droppable }
+    /// What happens to a mail beyond the hourly limit.
+    enum LimitPolicy { case unlimited, deferred, deadLetter }
 
-    /// Mails that the airline causes are not limited. Only the first mails of a booking may be dropped, so that
-    /// dropping never leaves the passenger with an outdated mail.
+    /// Mails that the airline causes are not limited. The first mails of a booking become dead letters, because a
+    /// flood of them would be retried for days. Later mails are deferred, because they correct what the passenger was told.
     var limitPolicy: LimitPolicy {
         if isCausedByAirline { return .unlimited }
         // This rejection is limited, because a publisher can cause it any number of times by requesting a cancelled
         // flight.
-        if booking.reason == .flightCancelled { return .neverDropped }
+        if booking.reason == .flightCancelled { return .deferred }
         return switch kind {
         case .resent: .unlimited
-        case .change, .followUp: .neverDropped
-        case .outcome, .welcome: booking.status == .cancelled || booking.replaces != nil ? .neverDropped : .droppable
+        case .change, .followUp: .deferred
+        case .outcome, .welcome: booking.status == .cancelled || booking.replaces != nil ? .deferred : .deadLetter
         }
     }
 }

@@ -7,7 +7,7 @@ import ServiceLifecycle
 /// Sends mails to the mail server within the hourly limit, and reports the mails that fail.
 final class Mailer: Sendable {
     enum Result {
-        case sent, dropped
+        case sent
         case notSent(Disposition)
         /// It is unknown whether the server has accepted the mail. The server may also have become unavailable.
         case inDoubt(Swift.Result<Disposition, DependencyUnavailable>)
@@ -19,7 +19,6 @@ final class Mailer: Sendable {
     private let retryQueues: RetryQueues
     private let limit: MailLimit
     private let delayed = Counter(label: "caramelo.delayed.mails")
-    private let dropped = Counter(label: "caramelo.dropped.mails")
 
     /// The mail server's name in logs and in `/readyz`.
     static let serverName = "SMTP"
@@ -60,21 +59,12 @@ final class Mailer: Sendable {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
         }
-        let limitPolicy = notification.limitPolicy
         let hasFailed = delivery.attempts > 0
-        let mustWait = hasFailed || delivery.wasThrottled || delivery.mayHaveBeenSent || limitPolicy == .neverDropped
-        switch limitPolicy == .unlimited ? .send : limit.admit(email, mustWait: mustWait) {
-        case .send: break
-        case .wait:
-            delayed.increment()
-            return deferred(notification, "the address has reached its limit of \(limit.maxPerHour) mails per hour")
-        case .drop:
-            dropped.increment()
-            reports.add(notification, reason: "dropped")
-            return .dropped
-        }
+        // An operator has asked for a replayed mail.
+        let isLimited = notification.limitPolicy != .unlimited && !delivery.isReplay
+        if isLimited, !limit.admit(email) { return beyondLimit(notification, delivery) }
         var isSent = false
-        defer { if !isSent, limitPolicy != .unlimited { limit.release(email) } }
+        defer { if !isSent, isLimited { limit.release(email) } }
         do {
             let mail = settings.mail(notification, to: address, sequences: sequences)
             let age = max(0, now.milliseconds - notification.occurredAt.milliseconds)
@@ -121,6 +111,17 @@ final class Mailer: Sendable {
         case .refused(.recipient(let reply)): return refused(notification, "recipient_refused", reply)
         case .refused(.content(let reply)): return refused(notification, "mail_refused", reply)
         }
+    }
+
+    private func beyondLimit(_ notification: Notification, _ delivery: Delivery) -> Result {
+        let detail = "the address has reached its limit of \(limit.maxPerHour) mails per hour (MAIL_HOURLY_LIMIT)"
+        // A mail that the limit has admitted before keeps its retries.
+        let wasTried = delivery.attempts > 0 || delivery.wasThrottled || delivery.mayHaveBeenSent
+        guard wasTried || notification.limitPolicy == .deferred else {
+            return refused(notification, "hourly_limit", detail)
+        }
+        delayed.increment()
+        return deferred(notification, detail)
     }
 
     private func deferred(_ notification: Notification, _ reason: String) -> Result {

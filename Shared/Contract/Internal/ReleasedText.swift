@@ -12,6 +12,4 @@ package enum ReleasedText {
     package static let unknownCommand = "unknown command, waiting for a newer replica"
     /// The name of the dependency by which a replica of 1.2 reports that it has not started.
     package static let startup = "startup"
-    /// The note by which a notifier reports that it has no mail server.
-    package static let mailsAreLogged = "SMTP_URL is not set: mails are only logged"
 }

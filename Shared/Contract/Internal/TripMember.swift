@@ -7,7 +7,7 @@ package struct TripMember: Codable, Sendable, Equatable {
         case pending
         /// notifier has reported no final result.
         case unmailed
-        /// The mail was refused or dropped.
+        /// The mail was refused by the mail server, or by the hourly limit.
         case failed
         /// The mail was sent, or there is nothing to report about the booking.
         case mailed

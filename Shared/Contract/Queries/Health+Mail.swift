@@ -4,21 +4,21 @@ extension ServiceHealth {
     package struct Usage: Codable, Sendable, Equatable {
         /// Whether the replica has a mail server.
         package let isConfigured: Bool
-        /// Whether a replica without a mail server leaves the mails to a replica that has one.
-        package var isOnStandby: Bool?
+        /// Whether a replica without a mail server leaves the mails in their queues, instead of logging them.
+        package let leavesMails: Bool?
         /// The time since the server last accepted a mail of this replica.
         package var lastSuccessMilliseconds: Int?
         /// The time for which all mails of this replica have failed; nil unless that is the dependency's problem.
         package var failingMilliseconds: Int?
 
-        /// For how long a replica without a mail server waits for the return of a replica that has one.
-        package static let standbySeconds = 45
-
-        package init(isConfigured: Bool) { self.isConfigured = isConfigured }
+        package init(isConfigured: Bool, leavesMails: Bool? = nil) {
+            self.isConfigured = isConfigured
+            self.leavesMails = leavesMails
+        }
 
         private enum CodingKeys: String, CodingKey {
             case isConfigured = "configured"
-            case isOnStandby = "standby"
+            case leavesMails = "standby"
             case lastSuccessMilliseconds = "last_success_ms"
             case failingMilliseconds = "failing_ms"
         }
@@ -28,7 +28,6 @@ extension ServiceHealth {
     package var hasMailServer: Bool? {
         guard let server = dependencies.first, replica?.isStarting != true else { return nil }
         if let usage = server.usage { return usage.isConfigured }
-        if server.note == ReleasedText.mailsAreLogged { return false }
         // A check that has timed out is reported as a slow server with a note, even if the replica has no server.
         return server.isSlow == true && server.note != nil ? nil : true
     }

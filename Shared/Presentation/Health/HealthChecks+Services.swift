@@ -35,7 +35,7 @@ extension HealthChecks {
         if !isRunning, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         if let reporter, replies.silent[reporter] != nil { return nil }
-        if reporter == .notifier, areMailsHeldBack { return nil }
+        if reporter == .notifier, doMailsWait { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
     }
@@ -109,7 +109,7 @@ extension HealthChecks {
     }
 
     /// A clause such as `; 4 messages wait`; empty if no message is known to be waiting.
-    private func backlog(in names: [String]) -> String {
+    func backlog(in names: [String]) -> String {
         switch messages(in: names) ?? 0 {
         case 0: ""
         case 1: localized("; 1 message waits", "; 1 mensaje espera")

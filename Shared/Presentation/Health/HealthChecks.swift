@@ -32,7 +32,7 @@ struct HealthChecks {
         let state: HealthReport.State =
             switch consumers {
             case nil: .unknown
-            case 0: step.isOptional ? .off : .stopped
+            case 0: step.isOptional || step == .mails && doMailsWait ? .off : .stopped
             default: isStuck ? .failing : (messages ?? 0) > 0 ? .busy : .ok
             }
         return HealthReport.Step(
@@ -45,8 +45,8 @@ struct HealthChecks {
             reporter == .notifier ? mailServers : replies.byService[reporter]?.compactMap(\.dependencies.first) ?? []
         let working = views.filter { $0.problem == nil }
         let best = working.first { $0.isSlow != true } ?? working.first ?? views.first
-        let state: HealthReport.State =
-            best.map { $0.problem != nil ? .failing : $0.isSlow == true ? .slow : .ok } ?? .unknown
+        let usable: HealthReport.State = reporter == .notifier && doMailsWait ? .off : .ok
+        let state = best.map { $0.problem != nil ? .failing : $0.isSlow == true ? .slow : usable } ?? .unknown
         return HealthReport.Server(
             name: reporter.server(in: formatter.language), service: reporter.rawValue, state: state,
             detail: best?.error ?? best?.note)

@@ -22,7 +22,7 @@ package struct HealthReport: Encodable, Sendable {
         case stopped
         /// No replica can use a server, a replica has met an error, or a step's work does not proceed.
         case failing
-        /// An optional service is not running.
+        /// An optional service is not running, or no mail server is configured.
         case off
         case unknown
         /// Only replicas have these states. A silent replica receives queries, but has stopped replying.

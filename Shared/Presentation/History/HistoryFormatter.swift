@@ -140,9 +140,13 @@ package struct HistoryFormatter {
         "recipient_refused": LocalizedText("the address was refused", "la dirección fue rechazada"),
         "mail_refused": LocalizedText("the mail server refused it", "el servidor de correo lo rechazó"),
         "put_off": LocalizedText("it was deferred and will be retried", "se aplazó para intentarlo de nuevo"),
-        "dropped": LocalizedText(
-            "the address had too many mails in an hour", "demasiados correos a la dirección en una hora"),
+        "hourly_limit": hourlyLimit,
+        // Stored by releases up to 1.4, which kept no dead letter.
+        "dropped": hourlyLimit,
     ]
+
+    private static let hourlyLimit = LocalizedText(
+        "the address had too many mails in an hour", "demasiados correos a la dirección en una hora")
 }
 
 extension HistoryStep {

@@ -105,6 +105,15 @@ package struct Settings: Sendable {
         return value
     }
 
+    /// The case that a variable names, or the first case if the variable is unset or empty.
+    /// - Throws: ``ConfigurationError`` for any other value.
+    package func choice<Choice: CaseIterable & RawRepresentable<String>>(
+        _ variable: String
+    ) throws(ConfigurationError) -> Choice {
+        let all = Array(Choice.allCases)
+        return all[try Self.choice(environment, variable, all.map(\.rawValue))]
+    }
+
     /// The time zone that `REPORT_TIME_ZONE` names, or the default zone.
     /// - Parameter override: a variable that takes precedence if it is set.
     /// - Throws: ``ConfigurationError`` if the system doesn't know the zone.

@@ -19,7 +19,8 @@ struct ConsumerOptions {
     init(_ subscription: Subscription) {
         minPrefetch = subscription.minPrefetch
         maxPrefetch = subscription.prefetch
-        priority = subscription.isQuery ? nil : Self.processPriority
+        let belowAllGrades = -Int64(Slowness.maxGrade + 1) * ConsumerStateMachine.maxPriority
+        priority = subscription.isQuery ? nil : subscription.isLastResort ? belowAllGrades : Self.processPriority
         needsLease = subscription.lease != nil
         avoidsSlowReplica = !subscription.isHealthQuery
         handlesSingly = subscription.batchLimit == 1

@@ -66,12 +66,11 @@ final class Quarantine: Sendable {
     }
 
     /// Runs the child process whenever messages wait, until the task is cancelled.
-    /// - Parameter standby: returns a reason while this replica must leave the messages to other replicas.
-    func run(standby: () -> String?) async {
+    func run() async {
         for await _ in wakeups {
             let served = wakeupCounts.withLock { $0.requested }
             defer { wakeupCounts.withLock { $0.served = served } }
-            while !Task.isCancelled, standby() == nil {
+            while !Task.isCancelled {
                 let status = await ChildProcess.run(of: service.name)
                 if status == 0 { break }
                 service.logger.error(

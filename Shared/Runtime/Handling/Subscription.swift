@@ -43,6 +43,8 @@ package struct Subscription: Sendable {
     var needsDependency = true
     /// Whether a message that fails repeatedly counts as a stall of the queue.
     package var failuresAreStalls = true
+    /// Whether the broker prefers the queue's other consumers, unless they hold all that they can take.
+    package var isLastResort = false
     /// Returns a disposition for each message of a batch, in order.
     package let handle: @Sendable ([Delivery]) async throws -> [Disposition]
 

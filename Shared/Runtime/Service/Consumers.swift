@@ -45,13 +45,8 @@ struct Consumers: Service, CustomStringConvertible {
             let isPrepared = await prepare()
             if isPrepared {
                 service.health.report(Health.service, nil)
-                if plan.standby() != nil {
-                    for consumer in workConsumers where consumer.subscription.needsDependency {
-                        await consumer.withdraw()
-                    }
-                }
                 group.addTask { await connect(workConsumers, after: supportingConnections, service.health.recordStart) }
-                group.addTask { await access.quarantine.run(standby: plan.standby) }
+                group.addTask { await access.quarantine.run() }
                 group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
             }
             await forEach(isPrepared ? workConsumers : []) { await $0.work(access) }

@@ -17,7 +17,6 @@ package struct ServicePlan: Sendable {
     let prepare: @Sendable () async throws -> Void
     let probe: ServerProbe?
     let recheck: @Sendable () async throws -> Void
-    let standby: @Sendable () -> String?
     let jobs: @Sendable (BrokerAccess) -> [BackgroundJob]
     let finish: @Sendable (BrokerAccess) async -> Void
     let pages: Pages?
@@ -29,8 +28,6 @@ package struct ServicePlan: Sendable {
     ///   - probe: determines the state of the service's server.
     ///   - recheck: is called while a handler is stuck although the probe passes. If it throws, the replica leaves
     ///     that handler's queue to the other replicas.
-    ///   - standby: is read after `prepare`, and then every second. While it returns a reason, the replica consumes no
-    ///     queue that needs its server, even as the only consumer. The replica stays ready.
     ///   - jobs: returns the background jobs, which run from the end of `prepare` until after `finish`.
     ///   - finish: is called after the last handler has ended, before the connections are closed.
     ///   - pages: serves web pages on the operations port.
@@ -39,7 +36,6 @@ package struct ServicePlan: Sendable {
     package init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
         probe: ServerProbe? = nil, recheck: @escaping @Sendable () async throws -> Void = {},
-        standby: @escaping @Sendable () -> String? = { nil },
         jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
         finish: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
         pages: Pages? = nil, hangLimit: Duration = .seconds(300)
@@ -48,7 +44,6 @@ package struct ServicePlan: Sendable {
         self.prepare = prepare
         self.probe = probe
         self.recheck = recheck
-        self.standby = standby
         self.jobs = jobs
         self.finish = finish
         self.pages = pages

@@ -244,26 +244,22 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  - name: mails are dropped
+  - name: mails wait for a mail server, briefly during a rollout, and then until the setting is corrected
     interval: 30s
     input_series:
-      - {series: 'caramelo_dropped_mails_total{pod="a"}', values: '0x40 3x160'}
-      - {series: 'caramelo_dropped_mails_total{pod="b"}', values: '_x120 2x80'}
+      - {series: 'caramelo_waiting_mails{pod="a"}', values: '0x30 7x3 0x25 1+1x40 stale'}
+      - {series: 'caramelo_waiting_mails{pod="b"}', values: '_x61 1+1x40 stale'}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
-        eval_time: 19m
-        exp_samples: []
-      - expr: ALERTS{alertstate="firing"}
         eval_time: 22m
-        exp_samples:
-          - {labels: 'ALERTS{alertname="CarameloMailsDropped",alertstate="firing",severity="warning"}', value: 1}
-      - expr: ALERTS{alertstate="firing"}
-        eval_time: 50m
         exp_samples: []
       - expr: ALERTS{alertstate="firing"}
-        eval_time: 62m
+        eval_time: 40m
         exp_samples:
-          - {labels: 'ALERTS{alertname="CarameloMailsDropped",alertstate="firing",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarameloMailsWait",alertstate="firing",severity="warning"}', value: 1}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 53m
+        exp_samples: []
 
   - name: a failover that loses nothing, and one whose loss only stats has seen
     interval: 1m

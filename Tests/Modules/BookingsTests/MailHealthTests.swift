@@ -5,21 +5,21 @@ import Testing
 
 /// A replica of notifier.
 private enum Replica {
-    case idle, sending, refused, unreachable, withoutServer, workingOf13, withoutServerOf13
+    case idle, sending, refused, unreachable, withoutServer, logging
 
-    func reply(id: Int, consumers: Int) -> ServiceHealth {
+    func reply(id: Int, consumers: Int, messages: Int = 0) -> ServiceHealth {
         var health = ServiceHealth(of: .notifier)
         health.replica = .init(id: "\(id)", uptime: 60_000, handled: [:])
         health.queues = Topology(retrySchedule: RetrySchedule(fast: false)).queues.map {
-            .init($0.name, messages: 0, consumers: $0.name == QueueName.notifications ? consumers : 1)
+            $0.name == QueueName.notifications
+                ? .init($0.name, messages: messages, consumers: consumers) : .init($0.name, messages: 0, consumers: 1)
         }
         let problem = [Self.refused: "every mail fails: 554 The account has reached its limit", .unreachable: "closed"]
-        let note = self == .withoutServerOf13 ? "SMTP_URL is not set: mails are only logged" : nil
-        var server = ServiceHealth.Dependency("mail", problem: problem[self], note: note)
-        if [.idle, .sending, .refused, .withoutServer].contains(self) {
-            server.usage = .init(isConfigured: self != .withoutServer)
+        var server = ServiceHealth.Dependency("mail", problem: problem[self])
+        if self != .unreachable {
+            let isConfigured = self != .withoutServer && self != .logging
+            server.usage = .init(isConfigured: isConfigured, leavesMails: isConfigured ? nil : self == .withoutServer)
         }
-        server.usage?.isOnStandby = self == .withoutServer
         server.usage?.lastSuccessMilliseconds = self == .sending ? 1_000 : 50_000
         if self == .refused {
             server.usage?.failingMilliseconds = 30_000
@@ -38,14 +38,12 @@ private let situations: [([Replica], HealthReport.State, [String])] = [
     ([.refused, .unreachable], .failing, ["server_fails"]),
     ([.refused, .sending], .ok, ["not_ready"]),
     ([.refused, .refused, .sending], .ok, ["not_ready"]),
-    ([.refused, .workingOf13], .ok, ["not_ready"]),
     ([.withoutServer, .idle], .ok, ["smtp_url_differs"]),
-    ([.withoutServer, .workingOf13], .ok, ["smtp_url_differs"]),
-    ([.withoutServerOf13, .idle], .ok, ["smtp_url_differs"]),
+    ([.logging, .idle], .ok, ["smtp_url_differs"]),
     ([.withoutServer, .refused], .failing, ["server_fails", "smtp_url_differs"]),
     ([.withoutServer, .unreachable], .failing, ["server_fails", "smtp_url_differs"]),
-    ([.withoutServer], .ok, ["smtp_url_differs"]),
-    ([.withoutServerOf13, .withoutServerOf13], .ok, []),
+    ([.withoutServer, .logging], .ok, ["smtp_url_differs"]),
+    ([.logging, .logging], .ok, []),
 ]
 
 @Suite("The health of notifier's replicas")
@@ -60,5 +58,22 @@ private struct MailHealthTests {
         #expect(findings.map(\.code) == codes)
         #expect(findings.allSatisfy { $0.level == .problem && $0.fix.contains("SMTP_URL") })
         #expect(report.servers.first { $0.service == "notifier" }?.state == server)
+    }
+
+    @Test(
+        "counts the mails that wait for a server, and calls a large backlog a problem",
+        arguments: [(0, "no mail is sent", false), (12, "; 12 messages wait", false), (100_000, "messages wait", true)])
+    func waiting(messages: Int, ending: String, isProblem: Bool) throws {
+        var replies = HealthReplies()
+        replies.byService[.notifier] = [1, 2].map {
+            Replica.withoutServer.reply(id: $0, consumers: 0, messages: messages)
+        }
+        let report = HealthReport(replies, in: .english)
+        let findings = report.findings.filter { $0.service == "notifier" }
+        try #require(findings.map(\.code) == ["mails_wait"])
+        #expect(findings[0].text.hasSuffix(ending) && (findings[0].level == .problem) == isProblem)
+        #expect(findings[0].fix.contains("`SMTP_URL`") && findings[0].fix.contains("`MAIL_WITHOUT_SERVER=log`"))
+        #expect(report.steps.first { $0.step == .mails }?.state == .off)
+        #expect(report.servers.first { $0.service == "notifier" }?.state == .off)
     }
 }

@@ -66,7 +66,7 @@ struct MailReportTests {
         #expect(await state(after: "ana")?.problem != nil)
     }
 
-    @Test("follows the hourly limit: only first mails are dropped, and the airline's changes are always sent")
+    @Test("follows the hourly limit: first mails become dead letters, and the airline's changes are always sent")
     func limit() async throws {
         let notifications = try notifications(server, ["MAIL_HOURLY_LIMIT": "1"], intake: intake)
         let (a, b, c) = (confirmed("a").on("AV1"), confirmed("b").on("AV1"), confirmed("c").on("AV1"))
@@ -77,11 +77,13 @@ struct MailReportTests {
             delivery(c.change(to: c.on("AV2"), .flightCancelled)),
         ])
         #expect(
-            dispositions.map(summary) == ["done", "for days", "done", "for days", "for days", "done", "done", "done"])
+            dispositions.map(summary) == [
+                "done", "hourly_limit", "hourly_limit", "for days", "for days", "done", "done", "done",
+            ])
         await notifications.reports.publish()
         #expect(
             reports == [
-                "a confirmed sent", "b confirmed put_off", "c confirmed dropped", "a changed put_off",
+                "a confirmed sent", "b confirmed hourly_limit", "c confirmed hourly_limit", "a changed put_off",
                 "a cancelled put_off", "b changed sent", "b cancelled sent", "c changed sent",
             ])
     }

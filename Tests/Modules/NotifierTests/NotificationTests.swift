@@ -96,7 +96,7 @@ struct NotificationTests {
         #expect(try server.report().mails.map(\.to) == (isRequested ? emails : ordinary))
     }
 
-    @Test("Mails beyond an address's hourly limit are deferred, and unsent mails do not count")
+    @Test("Mails beyond an address's hourly limit become dead letters, and unsent mails do not count")
     func limit() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -107,7 +107,8 @@ struct NotificationTests {
         ]
         let batch = emails.enumerated().map { delivery(confirmed("request-\($0.offset)", email: $0.element)) }
         let dispositions = try await notifications.handle(batch)
-        #expect(dispositions.map(summary) == ["for days", "for days", "for days", "done", "done", "for days", "done"])
+        #expect(
+            dispositions.map(summary) == ["for days", "for days", "for days", "done", "done", "hourly_limit", "done"])
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "A@example.com", "b@example.com"])
     }
 
@@ -138,7 +139,17 @@ struct NotificationTests {
 
 @Suite("Settings of notifier")
 struct SettingsTests {
-    @Test("Without SMTP_URL notifications are logged only")
+    @Test("MAIL_WITHOUT_SERVER is wait or log, and wait by default")
+    func withoutServer() throws {
+        func setting(_ value: String?) throws -> MailWithoutServer {
+            try MailWithoutServer(try Settings { $0 == "MAIL_WITHOUT_SERVER" ? value : nil })
+        }
+        #expect(try [nil, "", "wait", "log"].map(setting) == [.wait, .wait, .wait, .log])
+        let error = #expect(throws: ConfigurationError.self) { try setting("drop") }
+        #expect(error?.variable == "MAIL_WITHOUT_SERVER")
+    }
+
+    @Test("The handler without a mail server only logs")
     func logOnly() async throws {
         let notifications = try notifications(nil)
         #expect(notifications.mailer == nil && notifications.batchLimit == 256)
@@ -188,14 +199,10 @@ struct SettingsTests {
     func hours() {
         let start = ContinuousClock.now
         let limit = MailLimit(1, since: start)
-        func admit(_ seconds: Int, hasWaited: Bool = false) -> MailLimit.Decision {
-            limit.admit("a@b", mustWait: hasWaited, at: start + .seconds(seconds))
-        }
-        #expect([0, 1, 3_599].map { admit($0) } == [.send, .wait, .drop])
-        #expect(admit(3_599, hasWaited: true) == .wait)
-        #expect([3_600, 3_601].map { admit($0, hasWaited: true) } == [.send, .wait])
+        func admit(_ seconds: Int) -> Bool { limit.admit("a@b", at: start + .seconds(seconds)) }
+        #expect([0, 1, 3_599, 3_600, 3_601].map(admit) == [true, false, false, true, false])
         limit.release("a@b")
-        #expect(admit(3_602) == .send)
+        #expect(admit(3_602))
     }
 
     @Test("Only the most recent ids are remembered")

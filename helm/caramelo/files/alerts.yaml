@@ -254,16 +254,15 @@ groups:
           summary: '{{ $value | humanize }} dead letters from {{ $labels.queue }}: {{ $labels.reason }}'
           description: Each is kept whole, and has no effect until it is replayed.
           runbook_url: helm/README.md#caramelodeadletters
-      - alert: CarameloMailsDropped
-        # A new replica may drop mails before its first scrape.
-        expr: >-
-          sum by (namespace) (caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m
-          or increase(caramelo_dropped_mails_total[15m])) > 0
+      - alert: CarameloMailsWait
+        # Only a replica without a mail server exports this metric, so the alert needs no metrics of the broker.
+        expr: max by (namespace) (caramelo_waiting_mails) > 0
+        for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value | humanize }} mails were dropped, because their addresses have had too many'
-          description: Their bookings are not affected, but the passengers have not been told of them.
-          runbook_url: helm/README.md#caramelomailsdropped
+          summary: '{{ $value }} messages with mails wait, and a replica of notifier has no SMTP_URL'
+          description: The passengers have not been told. The mails use the broker's disk until a mail server is set.
+          runbook_url: helm/README.md#caramelomailswait
       - alert: CarameloPublishesRefused
         expr: >-
           sum by (namespace, service, exchange, routing_key) (

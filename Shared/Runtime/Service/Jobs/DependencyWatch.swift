@@ -35,8 +35,6 @@ struct DependencyWatch: Sendable {
                     await withdraw(consumer, because: outage)
                 } else if !consumer.subscription.needsDependency {
                     resume(consumer)
-                } else if let reason = plan.standby() {
-                    await standBy(consumer, because: reason)
                 } else if let problem = server?.lastingProblem {
                     await withdraw(consumer, because: problem)
                 } else if server?.state?.problem == nil, isStuck(consumer) {
@@ -70,12 +68,6 @@ struct DependencyWatch: Sendable {
         // connections, so that their failure does not stop the ordered commands.
         let forReplies = consumer.subscription.lease == nil ? broker.replier.monitors : []
         return ([consumer.publisher.monitor] + forReplies).lazy.compactMap(\.outage).first
-    }
-
-    private func standBy(_ consumer: Consumer, because reason: String) async {
-        if consumer.workload.isWithdrawn { return }
-        await consumer.withdraw()
-        service.logger.warning("messages given back", metadata: ["queue": "\(consumer.queue)", "error": "\(reason)"])
     }
 
     private func withdraw(_ consumer: Consumer, because problem: String) async {

@@ -1489,14 +1489,15 @@ spec:
             summary: '{{ $value | humanize }} dead letters from {{ $labels.queue }}: {{ $labels.reason }}'
             description: Each is kept whole, and has no effect until it is replayed.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodeadletters
-        - alert: CarameloMailsDropped
-          expr: sum by (namespace) (caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m or increase(caramelo_dropped_mails_total[15m])) > 0
+        - alert: CarameloMailsWait
+          expr: max by (namespace) (caramelo_waiting_mails) > 0
+          for: 5m
           labels:
             severity: warning
           annotations:
-            summary: '{{ $value | humanize }} mails were dropped, because their addresses have had too many'
-            description: Their bookings are not affected, but the passengers have not been told of them.
-            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelomailsdropped
+            summary: '{{ $value }} messages with mails wait, and a replica of notifier has no SMTP_URL'
+            description: The passengers have not been told. The mails use the broker's disk until a mail server is set.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelomailswait
         - alert: CarameloPublishesRefused
           expr: sum by (namespace, service, exchange, routing_key) ( caramelo_publishes_refused_total unless caramelo_publishes_refused_total offset 15m or increase(caramelo_publishes_refused_total[15m])) > 0
           labels:
@@ -2766,6 +2767,8 @@ spec:
               value: parentbased_traceidratio
             - name: OTEL_TRACES_SAMPLER_ARG
               value: '0.05'
+            - name: SAMPLE_DESTINATIONS
+              value: '1'
             - name: TLS_CA_FILE
               value: /etc/caramelo/ca.crt
             - name: TLS_CERT_FILE

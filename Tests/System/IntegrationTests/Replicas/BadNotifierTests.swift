@@ -89,37 +89,46 @@ struct BadNotifierTests {
         }
     }
 
-    @Test("takes no mail without a mail server, until the last replica with a server has ended for good")
+    @Test("takes no mail without a mail server, whether it runs alone, beside a sender, or after the sender")
     func withoutServer() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        try await TestSystem.with(services, hasBrokerUsers: true, isLong: true) { system in
-            let early = try system.start("notifier")
+        try await TestSystem.with(services, hasBrokerUsers: true) { system in
+            let waiting = try system.start("notifier", environment: ["MAIL_WITHOUT_SERVER": ""])
             try await system.ready()
-            let sender = try system.start("notifier", environment: settings(server))
-            try await system.ready()
-            // A replica that already logs mails polls for other replicas, so it notices the sender with a delay.
-            try await eventually("the first replica notices the sender") { early.logged.contains("mails are left to") }
-            let late = try system.start("notifier")
-            try await system.ready()
-            for _ in 0..<20 { try await causeMail(system) }
-            try await eventually("all mails arrive") { try server.report().mails.count == 20 }
-            try await eventually("health names the setting") { try await problems(system) == ["smtp_url_differs"] }
-
-            sender.signal(SIGTERM)
-            await sender.end()
-            for _ in 0..<20 { try await causeMail(system) }
-            try await eventually("health explains the wait") { try await problems(system) == ["smtp_url_differs"] }
-            let restarted = try system.start("notifier", environment: settings(server))
-            try await eventually("the waiting mails arrive") { try server.report().mails.count == 40 }
-
-            restarted.signal(SIGTERM)
-            await restarted.end()
-            try await causeMail(system)
-            try await eventually("the mail is logged", within: 180) {
-                [early, late].contains { $0.logged.contains("unknown_destination") }
+            for round in 1...2 {
+                try await causeMail(system)
+                try await eventually("health counts the mail") {
+                    let health = try await system.health()
+                    return health.isWell && health.text.contains("no mail is sent; 1 message waits")
+                }
+                try await eventually("the metric counts the mail") {
+                    try await waiting.get("metrics").body.contains("caramelo_waiting_mails 1")
+                }
+                let sender = try system.start("notifier", environment: settings(server))
+                try await eventually("the waiting mail arrives") { try server.report().mails.count == round }
+                try await eventually("health names the setting") { try await problems(system) == ["smtp_url_differs"] }
+                sender.signal(SIGTERM)
+                await sender.end()
             }
+            #expect(!waiting.logged.contains("unknown_destination"))
+        }
+    }
+
+    @Test("logs the mails if it is told to, and is named beside a sender")
+    func logging() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        try await TestSystem.with(services) { system in
+            let logging = try system.start("notifier", environment: ["MAIL_WITHOUT_SERVER": "log"])
+            try await causeMail(system)
+            try await eventually("the mail is logged") { logging.logged.contains("unknown_destination") }
             try await eventually("all is well") { try await problems(system).isEmpty }
+            try system.start("notifier", environment: settings(server))
+            try await eventually("health names the replica") {
+                let health = try await system.health()
+                return !health.isWell && health.text.contains("logs mails instead of sending them")
+            }
         }
     }
 }
