@@ -9,11 +9,22 @@ local function count_bits(key, from, to)
     for place = to + 1, last_byte * 8 + 7 do count = count - redis.call('GETBIT', key, place) end
     return count
 end
+-- The chunks from one to another that may have events, as the keys of a table. Booking numbers can skip thousands of
+-- chunks, so they are taken from an index. Statistics that are older than the index have consecutive chunks instead.
+local function chunks_between(first, last)
+    local p, chunks = prefix(), {}
+    for _, chunk in ipairs(redis.call('ZRANGEBYSCORE', p .. 'chunks', first, last)) do chunks[tonumber(chunk)] = true end
+    for chunk = first, last do
+        if redis.call('EXISTS', p .. 'seen:confirmed:' .. chunk, p .. 'seen:rejected:' .. chunk) == 0 then break end
+        chunks[chunk] = true
+    end
+    return chunks
+end
 -- The number of counted events of one kind in a range of booking numbers.
 local function count_events(kind, first, last)
     local size, count = CHUNK_SIZE, 0
-    local chunks = redis.call('ZRANGEBYSCORE', prefix() .. 'chunks', math.floor(first / size), math.floor(last / size))
-    for _, chunk in ipairs(first <= last and chunks or {}) do
+    if first > last then return 0 end
+    for chunk in pairs(chunks_between(math.floor(first / size), math.floor(last / size))) do
         local from, to = math.max(0, first - chunk * size), math.min(size - 1, last - chunk * size)
         count = count + count_bits(prefix() .. 'seen:' .. kind .. ':' .. chunk, from, to)
     end
