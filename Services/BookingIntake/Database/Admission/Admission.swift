@@ -73,6 +73,8 @@ final class Admission: Sendable {
 
     private func compare() async throws -> (own: DatabaseIdentity, known: KnownDatabase) {
         do {
+            // An error of the database is reported even while the broker is unavailable.
+            if memory.latest == nil { _ = try await database.readIdentity() }
             while true {
                 let known = try await memory.read()
                 let (own, hasEpoch) = try await database.readIdentity(lookingFor: known?.database.epoch ?? 0)
@@ -126,8 +128,8 @@ final class Admission: Sendable {
         if let rival = peers?.replies.first(where: isRival)?.replica?.database {
             return refusal("differs from the database of a running replica", expected: rival.address)
         }
-        let hasWitness = peers?.replies.contains { $0.replica?.database != nil } ?? false
-        if let peers, !isFirst || peers.isComplete || hasWitness { return nil }
+        let isConfirmed = peers?.replies.contains { $0.replica?.database != nil } ?? false
+        if let peers, !isFirst || peers.isComplete || isConfirmed { return nil }
         return DependencyUnavailable("PostgreSQL", Refusal(description: "a replica has not reported its database yet"))
     }
 
