@@ -24,10 +24,10 @@ TOPOLOGY = {
 
 
 def topology_of(installation: Installation) -> dict[str, list[dict[str, Any]]]:
-    """What the services have declared, without the broker's own objects and the store of dead letters."""
+    """What the services have declared, without the broker's own objects and the streams."""
     def is_declared(item: dict[str, Any]) -> bool:
         name = item.get("name", item.get("source"))
-        return bool(name) and item.get("durable", True) and not name.startswith(("amq.", "dead-letter.store"))
+        return bool(name) and item.get("durable", True) and not name.startswith(("amq.", "dead-letter.store", "booking-intake.database"))
 
     return {
         kind: [{key: item[key] for key in keys} for item in installation.servers.api("GET", kind, installation.name) if is_declared(item)]

@@ -36,7 +36,7 @@ messages_in() {
         jq --arg name "$1" '[.[] | select(.name | test($name)) | .messages // 1] | add'
 }
 
-is_idle() { [[ $(messages_in '^(?!dead-letter.store)') == 0 && $(sql 'SELECT count(*) FROM inbox') == 0 ]]; }
+is_idle() { [[ $(messages_in '^(?!dead-letter.store|booking-intake.database)') == 0 && $(sql 'SELECT count(*) FROM inbox') == 0 ]]; }
 
 # booking ID OPTION...: prints the booking. The command's exit status depends on the booking's status.
 booking() { bookings status "$@" --json || true; }
