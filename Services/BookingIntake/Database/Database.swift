@@ -101,9 +101,8 @@ struct Database: Sendable {
     /// Runs `body` on an admitted database. If `current_epoch()` fails because the database may have lost data, begins
     /// a new epoch and runs `body` again.
     private func inEpoch<T>(_ body: () async throws -> T) async throws -> T {
-        try await admission?.require()
         do {
-            return try await body()
+            return try await onAdmittedDatabase(body)
         } catch let error as PostgresError where !error.isLockTimeout {
             // The URL may lead to another database by now, or when the connection is opened again.
             admission?.doubt()
@@ -115,7 +114,12 @@ struct Database: Sendable {
                 // Without an epoch no message can be handled, so the failure must not use up a message's attempts.
                 throw DependencyUnavailable("PostgreSQL", error)
             }
-            return try await body()
+            return try await onAdmittedDatabase(body)
         }
+    }
+
+    private func onAdmittedDatabase<T>(_ body: () async throws -> T) async throws -> T {
+        let id = try await admission?.require()
+        return try await RequiredDatabase.$id.withValue(id) { try await body() }
     }
 }

@@ -23,6 +23,8 @@ package actor PostgresConnection {
     /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a different,
     /// shared session, so the connection must neither set nor rely on session state.
     private var isPooled = false
+    /// The database that the link led to when it logged in.
+    private var database = ""
     /// The statements that have been used on this connection, keyed by their SQL text.
     private var statementCache: [String: Prepared] = [:]
     /// The duration metric for each ``StatementKind``.
@@ -225,12 +227,15 @@ package actor PostgresConnection {
     }
 
     private func usableLink() throws(PostgresError) -> PostgresLink {
-        if let link, isInTransaction || !link.isClosed { return link }
+        if let link, isInTransaction || !link.isClosed && RequiredDatabase.isSatisfied(by: database) { return link }
         // Do not reconnect within a transaction, because its remaining statements would run outside the transaction.
         if isInTransaction { throw failure ?? PostgresError(.connectionLost, "closed within the transaction") }
         close()
         let login = try logIn()
-        (link, isPooled) = login
+        (link, isPooled, database) = login
+        guard RequiredDatabase.isSatisfied(by: database) else {
+            throw PostgresError(.connectionLost, "the server has been restarted, or the URL leads to another database")
+        }
         return login.link
     }
 
@@ -247,16 +252,17 @@ package actor PostgresConnection {
 
     var isOpen: Bool { link != nil }
 
-    private typealias Login = (link: PostgresLink, isPooled: Bool)
+    private typealias Login = (link: PostgresLink, isPooled: Bool, database: String)
 
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
         onResponse(nil)
-        return (link, try !session.configure(on: link))
+        let (isPooled, database) = try session.configure(on: link)
+        return (link, isPooled, database)
     }
 
-    private func adopt(_ login: sending Login) { (link, isPooled) = login }
+    private func adopt(_ login: sending Login) { (link, isPooled, database) = login }
 
     /// Makes one round trip, which the metrics attribute to the last statement.
     private func execute(

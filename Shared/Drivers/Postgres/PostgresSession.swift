@@ -30,18 +30,20 @@ struct PostgresSession {
 
     /// Applies the settings to the session, unless the link leads to a pooler. A pooler is detected by the backend's
     /// process id, which then differs from the id that was reported at login.
-    /// - Returns: `true` if the session is exclusive to this link, and `false` behind a pooler.
-    func configure(on link: PostgresLink) throws(PostgresError) -> Bool {
+    /// - Returns: whether the link leads to a pooler, and the value of ``RequiredDatabase/prefix``.
+    func configure(on link: PostgresLink) throws(PostgresError) -> (isPooled: Bool, database: String) {
         let defaults = [
             ("timezone", "UTC"), ("datestyle", "ISO, YMD"), ("default_transaction_isolation", Self.isolation),
         ]
         let settings = (timeouts + defaults + Self.plannerSettings)
             .map { "('\($0)', '\($1)')" }.joined(separator: ", ")
         let script = """
-            SELECT count(set_config(name, value, false)) FROM (VALUES \(settings)) AS settings (name, value)
+            SELECT count(set_config(name, value, false)), \(RequiredDatabase.prefix)
+            FROM (VALUES \(settings)) AS settings (name, value)
             WHERE pg_backend_pid() = \(link.backendPID)
             """
-        return try link.run(script: script, within: statementTimeout).text(row: 0, column: 0) != "0"
+        let result = try link.run(script: script, within: statementTimeout)
+        return (result.text(row: 0, column: 0) == "0", result.text(row: 0, column: 1) ?? "")
     }
 
     /// The script that begins a transaction behind a pooler. It sets the timeouts for this transaction only, because

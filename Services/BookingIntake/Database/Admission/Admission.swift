@@ -46,10 +46,12 @@ final class Admission: Sendable {
     /// Causes a new comparison before the next statement.
     func doubt() { state.withLock { $0.isInDoubt = true } }
 
-    /// Returns if the replica may use its database.
+    /// Returns the id of the replica's database if the replica may use it.
     /// - Throws: ``DependencyUnavailable``, which names both databases if they differ.
-    func require() async throws {
-        if admittedID == nil { _ = try await compare() }
+    @discardableResult
+    func require() async throws -> String {
+        if let admittedID { return admittedID }
+        return try await compare().own.id
     }
 
     /// Records the database's progress, so that a copy without that progress is never admitted.

@@ -2,6 +2,7 @@ import CarameloPostgres
 
 extension PostgresStatement {
     /// Identifies the database and its schema while the server runs. A stored id would not do, because a dump copies it.
+    /// It has the form of `RequiredDatabase.id`.
     static let databaseID: PostgresStatement = """
         concat_ws('/', (date_part('epoch', pg_postmaster_start_time()) * 1000000)::bigint,
             (SELECT oid FROM pg_database WHERE datname = current_database()), to_regclass('heartbeat')::oid)
