@@ -5,8 +5,8 @@ extension String {
     /// case and without accents. A text without letters and digits is its own normal form.
     ///
     /// Stored request ids are derived from this form, so it must never change. It therefore shares no code with
-    /// ``folded``, which may be improved.
-    var normalForm: String {
+    /// ``Text/folded(_:)``, which may be improved.
+    package var normalForm: String {
         var result = UnicodeScalarView()
         if utf8.allSatisfy({ $0 < 0x80 }) {
             result.append(contentsOf: lowercased().unicodeScalars.lazy.filter(\.isLetterOrDigit))
