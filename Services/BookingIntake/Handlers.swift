@@ -53,11 +53,12 @@ struct Handlers: Sendable {
             Handler(batches: \.queryQuote, Quotes(database: database).handle),
             Handler(batches: \.queryFlights, FlightSearch(database: database, clock: clock).handle),
             Search(database: database).handler, TripQueries(database: database).handler,
-            HistoryQueries(database: database).handler,
+            HistoryQueries(database: database).handler, CustomerQueries(database: database).handler,
+            Handler(\.queryAlike, AlikeSearch(inbox: inbox).handle),
             Handler(batches: \.mailReported, MailReportRows(database: database).store),
         ]
         handlers += Holds(database: database, settings: sale).handlers
-        handlers += FlightQueries(database: database).handlers + CustomerQueries(database: database).handlers
+        handlers += FlightQueries(database: database).handlers
         handlers += DestinationQueries(database: database, clock: clock).handlers
         handlers += CommentQueries(database: database, clock: clock).handlers
         return handlers + Ledger.handlers(database: database, clock: clock)

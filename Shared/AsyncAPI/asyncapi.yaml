@@ -154,6 +154,7 @@ channels:
   queryCustomer: {$ref: channels.yaml#/queryCustomer}
   querySettled: {$ref: channels.yaml#/querySettled}
   queryAlike: {$ref: channels.yaml#/queryAlike}
+  queryOwnAlike: {$ref: channels.yaml#/queryOwnAlike}
   queryForecast: {$ref: channels.yaml#/queryForecast}
   queryAdvice: {$ref: channels.yaml#/queryAdvice}
   queryAsk: {$ref: channels.yaml#/queryAsk}

@@ -274,11 +274,20 @@ querySettled:
   x-internal: true
 queryAlike:
   address: query.alike
-  description: 'From `bookings import` to booking-intake: find rows that resemble stored bookings.'
+  description: 'From `bookings` to booking-intake: find the bookings that a passenger may already have.'
   messages:
     queryAlike: {$ref: requests.yaml#/queryAlike}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+queryOwnAlike:
+  address: query.alike.{publisher}
+  description: Like `query.alike`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    queryAlike: {$ref: requests.yaml#/queryAlike}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryForecast:
   address: query.forecast
   description: Get a forecast of bookings.

@@ -187,8 +187,8 @@ bookingIntakeAftersalesQueriesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.booking.*, query.alike, query.passengers, query.changes, query.comments, query.opinions, query.trip,
-        query.trip.*]
+      routingKeys: [query.booking.*, query.alike, query.alike.*, query.passengers, query.changes, query.comments, query.opinions,
+        query.trip, query.trip.*]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryAlike: {$ref: requests.yaml#/queryAlike}

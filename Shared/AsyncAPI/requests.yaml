@@ -267,7 +267,7 @@ querySettled:
 queryAlike:
   name: query.alike
   title: Similar bookings query
-  summary: 'From `bookings import` to booking-intake: find rows that resemble stored bookings.'
+  summary: 'From `bookings` to booking-intake: find the bookings that a passenger may already have.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

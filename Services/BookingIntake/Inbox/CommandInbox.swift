@@ -26,6 +26,7 @@ final class CommandInbox: MessageStore {
     /// Is signalled when commands have begun to wait.
     let waiting = Signal()
     let precedence = Precedence()
+    private let isDrainRequested = Locked(false)
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
     /// The time until which this replica is assumed to be moving a backlog from the broker into the inbox.
     private let backlogEnd = Locked(ContinuousClock.now)
@@ -44,6 +45,15 @@ final class CommandInbox: MessageStore {
         self.failoverTime = failoverTime
         claims = InboxClaims(database: outbox.database)
     }
+
+    /// Makes the ``InboxMonitor`` check whether the request queues have drained, although no command waits for that.
+    func requestDrain() {
+        isDrainRequested.withLock { $0 = true }
+        waiting.wake()
+    }
+
+    /// Returns whether ``requestDrain()`` has been called since the previous call of this method.
+    func takeDrainRequest() -> Bool { isDrainRequested.withLock { exchange(&$0, with: false) } }
 
     func append(_ batch: [Delivery]) async throws -> [Disposition] {
         let refusals = batch.map { delivery -> Disposition? in

@@ -43,7 +43,9 @@ actor InboxMonitor {
         Gauge(label: "caramelo.inbox.oldest.seconds").record(status.oldestSeconds)
         Gauge(label: "caramelo.inbox.full").record(status.usages.values.contains(where: \.isFull) ? 1 : 0)
         if isFullScan || stall != nil { try await findOldestDue(status) }
-        if status.awaitsRequests { try await drain.check(QueueDrain.requestQueues, broker) }
+        // A check that another replica has opened also needs this replica's confirmation.
+        let opensChecks = inbox.takeDrainRequest() || status.awaitsRequests
+        try await drain.check(opensChecks ? QueueDrain.requestQueues : status.drainingQueues, broker)
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
         let wakeStart = ContinuousClock.now
         // `hasWaiting` ignores commands that wait for a predecessor, so a full scan checks those too.

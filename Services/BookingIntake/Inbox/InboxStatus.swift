@@ -17,6 +17,8 @@ struct InboxStatus: Sendable {
     var awaitsRequests = false
     /// Whether a command waits for the queue of `flight.schedule` to drain.
     var awaitsSchedules = false
+    /// The request queues for which a ``QueueDrain`` check is in progress.
+    let drainingQueues: [String]
 
     /// - Parameter floor: the lowest command number to read.
     init(from floor: Int, in database: Database) async throws {
@@ -36,10 +38,12 @@ struct InboxStatus: Sendable {
                 bool_or(state = 'schedules' AND behind IS NULL) AS awaits_schedules
             FROM inbox WHERE number >= \(floor) GROUP BY queue, publisher ORDER BY first
             """
-        let rows = try await database.inStatements { connection throws(PostgresError) in
+        let (rows, checks) = try await database.inStatements { connection throws(PostgresError) in
             connection.enqueue(.avoidBitmapScans)
-            return try connection.run(statement)
+            let checks = connection.enqueue(QueueDrain.openChecks)
+            return (try connection.run(statement), try connection.rows(of: checks))
         }
+        drainingQueues = try checks.map { try $0.string("queue") }
         for row in rows {
             commands += try row.int("commands")
             oldestSeconds = max(oldestSeconds, try row.int("oldest"))

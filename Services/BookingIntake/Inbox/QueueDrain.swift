@@ -19,8 +19,12 @@ struct QueueDrain: Sendable {
     let failoverTime: Duration
     private let replica = MessageID.random()
 
-    /// The time that all replicas have to confirm a check.
-    private static let timeout: PostgresStatement = "interval '3 seconds'"
+    /// Whether the check in `drains d` is in progress. All replicas have 3 s to confirm it.
+    private static let isOpen: PostgresStatement = "d.empty_at BETWEEN now() - interval '3 seconds' AND now()"
+    /// Selects the request queues whose check is in progress.
+    static var openChecks: PostgresStatement {
+        "SELECT queue FROM drains d WHERE queue = ANY(\(requestQueues)::text[]) AND \(isOpen)"
+    }
 
     /// Opens or confirms a check for each queue.
     func check(_ queues: [String], _ broker: any StoreBroker) async throws {
@@ -36,12 +40,11 @@ struct QueueDrain: Sendable {
     /// - Returns: the time at which the current check found the queue empty; nil if this call neither found nor opened
     ///   a check.
     private func openCheck(of queue: String, _ broker: any StoreBroker) async throws -> Timestamp? {
-        let isOpen: PostgresStatement = "d.empty_at BETWEEN now() - \(Self.timeout) AND now()"
         let row = try await database.run(
             """
             SELECT floor(date_part('epoch', now()) * 1000)::bigint AS now_ms,
                 (SELECT (date_part('epoch', empty_at) * 1000)::bigint FROM drains d
-                    WHERE queue = \(queue) AND \(isOpen)) AS empty_ms
+                    WHERE queue = \(queue) AND \(Self.isOpen)) AS empty_ms
             """)[0]
         if let emptyAt = try row.optionalTime("empty_ms") { return emptyAt }
         let now = try row.time("now_ms")
@@ -55,7 +58,7 @@ struct QueueDrain: Sendable {
             VALUES (\(queue), \(time: now), \(consumers), '{}')
             ON CONFLICT (queue) DO UPDATE SET
                 empty_at = excluded.empty_at, consumers = excluded.consumers, confirmed_by = '{}'
-            WHERE (\(isOpen)) IS NOT TRUE
+            WHERE (\(Self.isOpen)) IS NOT TRUE
             """)
         return opened.affected > 0 ? now : nil
     }

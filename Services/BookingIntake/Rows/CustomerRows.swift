@@ -3,7 +3,7 @@ import CarameloPostgres
 
 /// The statements for the table `customers`, which counts the points and the bookings of each address.
 enum CustomerRows {
-    /// For an upsert of `customers AS c`: keeps the numbers of the latest 20 bookings, which `query.alike` searches.
+    /// For an upsert of `customers AS c`: keeps the numbers of the latest 20 bookings, which an erasure needs.
     static let keepLatestBookings: PostgresStatement = """
         latest = (c.latest || excluded.latest)[greatest(1, cardinality(c.latest) + cardinality(excluded.latest) - 19):]
         """

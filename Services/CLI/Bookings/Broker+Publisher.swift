@@ -42,15 +42,6 @@ extension Broker {
     }
 }
 
-extension BookingClient {
-    /// The publisher of a booking; nil if the booking is unknown or pending, or was stored without one.
-    func owner(of requestID: String, timeout: Duration) async throws(ClientError) -> String? {
-        let answer = try await ask(BookingQuery(requestID: requestID), timeout: timeout)
-        guard case .answered(.decided(let outcome)) = answer else { return nil }
-        return outcome.publisher
-    }
-}
-
 extension PublisherScope {
     /// Returns a warning if the outcome belongs to a booking of a different publisher.
     func remark(on outcome: BookingOutcome) -> String? {

@@ -23,10 +23,13 @@ extension QuoteFared: RangeChecked {
 
 extension AlikeQuery: RangeChecked {
     var isInRange: Bool {
-        rows.count <= Self.mostRows
+        rows.count <= Self.maxRows
             && rows.allSatisfy { row in
-                let texts = [row.passengerName, row.email, row.destination, row.flightID ?? ""]
-                return row.passengerAge.isPosition && texts.allSatisfy { Text.fits($0, 0...1_000) }
+                let ticket = row.ticket
+                let texts = [ticket.name, ticket.email, ticket.destination, ticket.flight].compactMap(\.self) + row.ids
+                let amounts = ticket.sale.map { [$0.fare, $0.discount, $0.tax, $0.petTax] } ?? []
+                return [ticket.age ?? 0, row.rank].allSatisfy(\.isPosition) && row.ids.count <= Self.maxIDsPerRow
+                    && texts.allSatisfy { Text.fits($0, 1...1_000) } && amounts.allSatisfy(Contract.amounts.contains)
             }
     }
 }

@@ -1,125 +1,135 @@
-/// The query `query.alike`, which finds stored bookings that resemble the rows of an import. `bookings import` sends
-/// it, so that a row that was corrected since the last import is not booked twice.
+/// The query `query.alike`, which finds the stored bookings that may be for the same passengers as some tickets.
+/// `bookings` sends it before it books, so that nobody gets a second seat.
 package struct AlikeQuery: Codable, Sendable, Equatable {
-    /// The maximum number of rows in one query.
-    package static let mostRows = 100
+    package static let maxRows = 150
+    static let maxIDsPerRow = 10
 
-    /// The fields of an imported row that are compared with the stored bookings.
+    /// A ticket that is about to be booked.
     package struct Row: Codable, Sendable, Equatable {
-        /// The passenger's name, which may differ from a matching booking's name by typos or missing words.
-        package let passengerName: String
-        /// The passenger's age in years, which may differ from a matching booking's age by one year.
-        package let passengerAge: Int
-        /// The customer's e-mail address.
-        package let email: String
-        /// The name of the row's destination.
-        package let destination: String
-        /// The id of the row's flight; nil if the row has none.
-        package let flightID: String?
-        /// For a backfill, the time at which another system confirmed the booking; nil for a new request.
-        package let confirmedAt: Timestamp?
+        package let ticket: Ticket
+        /// The request ids under which the ticket may be stored.
+        package let ids: [String]
+        /// The number of equal tickets before this one. If too many bookings match, the reply skips those that the
+        /// earlier tickets account for.
+        package let rank: Int
 
-        /// Creates a row from a request that is about to be booked, or backfilled if `confirmedAt` is set.
-        package init(_ request: BookingRequest, confirmedAt: Timestamp? = nil) {
-            passengerName = request.passengerName
-            passengerAge = request.passengerAge
-            email = request.email
-            destination = request.destination
-            flightID = request.flightID
-            self.confirmedAt = confirmedAt
-        }
-
-        static let fieldNames = CodingKeys.allCases.map(\.rawValue)
-
-        /// Parses a row, whose values need not be valid for a request. Returns nil if a required field is missing, or a
-        /// field has the wrong type.
-        fileprivate static func read(_ object: JSON.Object) -> Row? {
-            var fields = Fields(object, named: fieldNames)
-            var request = BookingRequest()
-            request.passengerName = fields.required("passenger_name", Rules.anyText) ?? ""
-            request.passengerAge = fields.required("passenger_age", Rules.position) ?? 0
-            request.email = fields.required("email", Rules.anyText) ?? ""
-            request.destination = fields.required("destination", Rules.anyText) ?? ""
-            request.flightID = fields.optional("flight_id", Rules.anyText)
-            let confirmedAt = fields.optional("confirmed_at", Rules.time)
-            return fields.allProblems.isEmpty ? Row(request, confirmedAt: confirmedAt) : nil
-        }
-
-        private enum CodingKeys: String, CodingKey, CaseIterable {
-            case passengerName = "passenger_name"
-            case passengerAge = "passenger_age"
-            case email
-            case destination
-            case flightID = "flight_id"
-            case confirmedAt = "confirmed_at"
-        }
-
-        /// Returns whether a booking with this name and age may be for the row's passenger. The comparison tolerates a
-        /// misspelled or incomplete name, and an age that differs by one year. The caller compares the address and the
-        /// destination.
-        package func mayBe(_ name: String, aged age: Int) -> Bool {
-            func words(_ text: String) -> [String] {
-                text.split(whereSeparator: \.isWhitespace).map { Text.folded(String($0)) }
-            }
-            let bookedWords = words(name)
-            let rowWords = words(passengerName)
-            let (short, long) = bookedWords.count <= rowWords.count ? (bookedWords, rowWords) : (rowWords, bookedWords)
-            return abs(age - passengerAge) <= 1
-                && short.allSatisfy { word in long.contains { Text.isNearly(word, $0) } }
+        package init(_ ticket: Ticket, ids: [String], rank: Int = 0) {
+            self.ticket = ticket
+            self.ids = ids
+            self.rank = rank
         }
     }
 
-    /// The rows to look up, at most ``mostRows``.
     package let rows: [Row]
+    /// Limits the search to the bookings up to this number. Bookings are found by their ids regardless.
+    package let lastBooking: Int?
+    /// In a query without rows: ``AlikeAnswer/Progress/since`` of the previous reply.
+    package let since: Timestamp?
 
-    /// Creates a query for these rows. Split longer lists into queries of at most ``mostRows`` rows.
-    package init(_ rows: [Row]) { self.rows = rows }
+    package init(_ rows: [Row], upTo lastBooking: Int? = nil) {
+        self.rows = rows
+        self.lastBooking = lastBooking
+        since = nil
+    }
+
+    /// Creates a query for ``AlikeAnswer/progress``.
+    package init(progressSince since: Timestamp?) {
+        rows = []
+        lastBooking = nil
+        self.since = since
+    }
 
     /// Parses and validates a message body.
-    /// - Throws: ``CommandError`` if a row is invalid, or if there are too many rows.
-    package static func read(_ body: [UInt8]) throws(CommandError) -> AlikeQuery {
-        var fields = try Fields.of(body, named: ["rows"])
-        let values = fields["rows"]?.array
-        let query = AlikeQuery(values?.compactMap { $0.object.flatMap(Row.read) } ?? [])
-        if query.rows.count != values?.count || !query.isInRange {
-            fields.report("rows", "must be up to \(mostRows) rows", .malformed)
+    /// - Throws: ``CommandError`` for an unknown field, and ``Unreadable`` for an invalid value.
+    package static func read(_ body: [UInt8]) throws -> AlikeQuery {
+        var fields = try Fields.of(body, named: CodingKeys.allCases.map(\.rawValue))
+        for row in fields["rows"]?.array?.compactMap(\.object) ?? [] {
+            fields.report(Fields(row, named: ["ticket", "ids", "rank"]).unknown, in: "rows")
         }
-        return try fields.result(query)
+        try fields.result(())
+        return try decodeInRange(body)
+    }
+
+    private enum CodingKeys: String, CodingKey, CaseIterable {
+        case rows, since
+        case lastBooking = "last_booking"
     }
 }
 
-/// The reply to `query.alike`: the stored bookings that resemble the rows.
+/// The reply to `query.alike`.
 package struct AlikeAnswer: Codable, Sendable, Equatable {
-    /// A stored booking that resembles a row.
+    /// A stored request with any status.
     package struct Booking: Codable, Sendable, Equatable {
-        /// The index of the row in the query, from 0.
-        package let row: Int
-        /// The request id of the stored booking.
         package let requestID: String
-        /// The booking number of the stored booking.
-        package let bookingNumber: Int
-        /// The passenger's name in the stored booking.
-        package let passengerName: String
+        package let number: Int
+        package let status: BookingLine.Status
+        package let storedAt: Timestamp
+        package let ticket: Ticket
+        /// The ticket as it was requested; nil unless it has been changed since.
+        package var original: Ticket?
+        package var currency: String?
+        package var reason: BookingOutcome.Reason?
+        package var problems: [Problem]?
 
-        /// Creates a match between the row at the index `row` and a stored booking.
-        package init(row: Int, requestID: String, bookingNumber: Int, passengerName: String) {
-            self.row = row
+        package init(requestID: String, number: Int, status: BookingLine.Status, storedAt: Timestamp, ticket: Ticket) {
             self.requestID = requestID
-            self.bookingNumber = bookingNumber
-            self.passengerName = passengerName
+            self.number = number
+            self.status = status
+            self.storedAt = storedAt
+            self.ticket = ticket
         }
 
+        /// Whether the booking is pending or confirmed, and so has a seat if it has a flight.
+        package var isActive: Bool { status == .pending || status == .confirmed }
+
         private enum CodingKeys: String, CodingKey {
-            case row
+            case number, status, ticket, original, currency, reason, problems
             case requestID = "request_id"
-            case bookingNumber = "booking_number"
-            case passengerName = "passenger_name"
+            case storedAt = "stored_at"
         }
     }
 
-    /// The matches, sorted by row. A row can have several matches.
-    package let bookings: [Booking]
+    /// The bookings of one row.
+    package struct Result: Codable, Sendable, Equatable {
+        /// The bookings that have one of the row's ids.
+        package var named: [Booking] = []
+        /// The row's ids that belong to bookings which the sender may not see.
+        package var foreign: [String] = []
+        /// The bookings that the row's ticket resembles, without rejected requests, closest first. Nil if they were not
+        /// searched, because an active booking in ``named`` equals the ticket.
+        package var similar: [Booking]?
 
-    /// Creates a reply from matches that are already sorted by row.
-    package init(bookings: [Booking]) { self.bookings = bookings }
+        package init() {}
+    }
+
+    /// Tells whether the requests that were published before a certain time have been stored.
+    package struct Progress: Codable, Sendable, Equatable {
+        /// That time, by the database's clock.
+        package let since: Timestamp
+        package let isStored: Bool
+        /// The highest booking number.
+        package let lastBooking: Int
+
+        package init(since: Timestamp, isStored: Bool, lastBooking: Int) {
+            self.since = since
+            self.isStored = isStored
+            self.lastBooking = lastBooking
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case since
+            case isStored = "is_stored"
+            case lastBooking = "last_booking"
+        }
+    }
+
+    /// The results of the first rows, as many as fit into the reply.
+    package let results: [Result]
+    /// Set only in the reply to a query without rows.
+    package let progress: Progress?
+
+    package init(_ results: [Result], progress: Progress? = nil) {
+        self.results = results
+        self.progress = progress
+    }
 }

@@ -97,9 +97,12 @@ package struct QueryRoutes: Sendable {
 
     package let queryAlike = TypedRoute(
         .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.aftersalesQueries, from: .upstreamAndOperator,
+        named: .init(
+            queue: QueueName.aftersalesQueries, senders: .publisherAndOperator,
+            details: "Of other bookings, the reply reveals only that their ids are in use."),
         documentation: .init(
             title: "Similar bookings query",
-            summary: "From `bookings import` to booking-intake: find rows that resemble stored bookings.",
+            summary: "From `bookings` to booking-intake: find the bookings that a passenger may already have.",
             isInternal: true))
 
     package let queryForecast = TypedRoute(

@@ -78,7 +78,7 @@ public enum RoutingKey {
     public static let queryAsk = "query.ask"
     /// The query for a customer's loyalty points (``CustomerQuery``).
     public static let queryCustomer = "query.customer"
-    /// The internal query for stored bookings that resemble the rows of an import (`AlikeQuery`).
+    /// The internal query for the bookings that a passenger may already have (`AlikeQuery`).
     public static let queryAlike = "query.alike"
     /// The internal query for the counts and checksums of the stored outcomes (`SettledQuery`).
     public static let querySettled = "query.settled"

@@ -47,7 +47,12 @@ package enum Text {
         let length = min(left.count, right.count)
         let limit = length >= 9 ? 2 : length >= 5 ? 1 : 0
         guard limit > 0, abs(left.count - right.count) <= limit else { return false }
-        // Compute the edit distance with transpositions, and keep only the last three rows of its table.
+        return editDistance(left, right) <= limit
+    }
+
+    /// The number of typos by which two texts differ.
+    static func editDistance<Letter: Equatable>(_ left: [Letter], _ right: [Letter]) -> Int {
+        // Only the last three rows of the table are kept.
         var rowBeforePrevious = [Int]()
         var previousRow = Array(0...right.count)
         for (row, letter) in left.enumerated() {
@@ -64,7 +69,7 @@ package enum Text {
             rowBeforePrevious = previousRow
             previousRow = currentRow
         }
-        return previousRow[right.count] <= limit
+        return previousRow[right.count]
     }
 
     /// The text without white space (as Unicode defines it) at either end.

@@ -20,8 +20,6 @@ final class SheetPart: XMLPart {
     private var hasFormula = false
     private var hasStruckRun = false
     private var isHidden = false
-    /// The number of non-empty rows that are hidden, for example by a filter.
-    private(set) var hiddenRows = 0
 
     init(_ path: String, values: CellValues, merges: [CellReference: Int], conditional: ConditionalFormatsPart)
         throws(WorkbookError)
@@ -99,8 +97,7 @@ final class SheetPart: XMLPart {
             format.isMerged = merges[CellReference(column: column, row: row)] == nil
             set(column, range.text, format)
         }
-        rows.append(Workbook.Row(number: row, cells: cells, formats: formats))
-        if isHidden { hiddenRows += 1 }
+        rows.append(Workbook.Row(number: row, cells: cells, formats: formats, isHidden: isHidden))
     }
 
     private func set(_ column: Int, _ text: String, _ format: Workbook.Format) {

@@ -13,6 +13,8 @@ package final class Workbook {
         package let cells: [String]
         /// The formats of the cells that are not plain, by their index in ``cells``.
         package let formats: [Int: Format]
+        /// Whether the row is hidden, for example by a filter.
+        package var isHidden = false
     }
 
     /// The name of the sheet that is read.
@@ -29,9 +31,6 @@ package final class Workbook {
 
     /// The fraction of the current sheet that has been read, from 0 to 1.
     package var share: Double { archive.share }
-
-    /// The number of hidden rows, such as filtered rows, among the rows read so far.
-    package var hiddenRows: Int { rows?.hiddenRows ?? 0 }
 
     /// Opens a workbook and selects a sheet.
     /// - Parameters:

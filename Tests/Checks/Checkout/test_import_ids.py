@@ -1,20 +1,17 @@
 """Importing a list again books nothing twice, however its rows are typed, and whatever is registered by then."""
 
-import csv
 import datetime
 import json
-import os
 import random
-import secrets
 import unicodedata
 
 import pytest
 
-from harness import Installation, output_of, psql, run
+from harness import Installation, run
 
-SEED = int(os.environ.get("CARAMELO_TEST_SEED", "1"))
+from .office import ANA, SEED, Office
+
 NAMES = ["Inés", "Šimon", "Søren", "Łucja", "Ángel", "Zoë", "Weiß", "Muñoz", "Dvořák", "O'Neil", "Nguyễn", "Ana"]
-ANA = {"passenger_name": "Ana Gómez", "passenger_age": 9, "email": "a@example.com"}
 
 
 @pytest.fixture(scope="module")
@@ -22,38 +19,6 @@ def installation(servers, binaries):
     with Installation.isolated(servers, binaries) as installation:
         installation.start_all(["booking-intake", "pricing"])
         yield installation
-
-
-class Office:
-    """Imports lists. The tag keeps the destinations and flights of a test apart from those of other tests."""
-
-    def __init__(self, installation):
-        self.installation, self.tag = installation, str(secrets.randbelow(10**9))
-
-    def command(self, *arguments):
-        output_of("bookings", *arguments, "--timeout", "300", env=self.installation.env)
-
-    def register(self, name):
-        self.command("destination", "set", f"{name} {self.tag}", "--base-fare", "200000", "--tax", "0", "--pet-tax", "0",
-                     "--yes")
-
-    def row(self, destination, **values):
-        return ANA | {"destination": f"{destination} {self.tag}"} | values
-
-    def imports(self, rows, *options, status=0):
-        """Returns the result of each row."""
-        path = self.installation.folder / "list.csv"
-        with path.open("w", newline="", encoding="utf-8") as file:
-            writer = csv.DictWriter(file, list(rows[0]))
-            writer.writeheader()
-            writer.writerows(rows)
-        done = run("bookings", "import", path, "--json", "--timeout", "300", *options, env=self.installation.env)
-        assert done.returncode == status, done.stdout + done.stderr
-        return sorted((json.loads(line) for line in done.stdout.splitlines()[:-1]), key=lambda row: row["line"])
-
-    def booked(self):
-        query = f"SELECT request_id FROM bookings WHERE status <> 'rejected' AND destination LIKE '%{self.tag}%' ORDER BY 1"
-        return psql(self.installation.env["DATABASE_URL"], query).split()
 
 
 @pytest.fixture
@@ -188,7 +153,7 @@ def test_namesake_is_registered_between_two_imports(office):
     office.register("Córdoba")
     office.imports([office.row("Cordoba")])
     office.register("Cordoba")
-    assert "before 'Cordoba" in office.imports([office.row("Cordoba")], "--doubles", status=1)[0]["problem"]
+    assert "destination" in office.imports([office.row("Cordoba")], status=1)[0]["problem"]
     assert office.imports([office.row("Córdoba")], "--doubles")[0]["booked_before"]
     assert len(office.booked()) == 1
 
@@ -219,13 +184,13 @@ def test_passengers_who_share_a_booking_number(office):
 
 
 @pytest.mark.long
-def test_only_no_wait_sends_rows_that_cannot_be_looked_up(servers, binaries):
+def test_only_no_wait_with_doubles_sends_rows_that_cannot_be_looked_up(servers, binaries):
     with Installation.isolated(servers, binaries) as installation:
         installation.start_all(["booking-intake"])
         installation.stop_all()
         command = ["bookings", "import", "-", "--timeout", "1"]
         row = json.dumps(ANA | {"destination": "Cali"})
-        done = run(*command, input=row, env=installation.env)
-        assert done.returncode == 2 and "earlier imports are unknown" in done.stderr
-        done = run(*command, "--no-wait", input=row, env=installation.env)
-        assert "are not recognised" in done.stderr and "earlier imports are unknown" not in done.stderr
+        for options in [], ["--no-wait"], ["--doubles"]:
+            done = run(*command, *options, input=row, env=installation.env)
+            assert done.returncode == 2 and "can't be compared" in done.stderr
+        assert "can't be compared" not in run(*command, "--no-wait", "--doubles", input=row, env=installation.env).stderr

@@ -104,12 +104,14 @@ struct StatementTests {
             #expect(try await intake.handle(message).answer() == .done)
             #expect(try await intake.selectInt("SELECT total_price FROM bookings WHERE first_booking") == 105)
             let booked = try await intake.book().requestID
-            let request = try BookingRecord.read(record.body).request
-            let rows = [AlikeQuery.Row(request, confirmedAt: Timestamp("2020-01-01T00:00:00Z")), .init(request)]
-            let alike = try await CustomerQueries(database: intake.database).possibleDuplicates(of: rows).sorted {
-                $0.row < $1.row
+            let past = try BookingRecord.read(record.body)
+            let sale = Ticket.Sale(at: past.confirmedAt, price: past.price, isRecord: true)
+            for (sale, id) in [(sale, record.id), (nil, booked)] {
+                let query = AlikeQuery([AlikeQuery.Row(Ticket(past.request, sale: sale), ids: [])])
+                let body = String(decoding: JSON.encode(query), as: UTF8.self)
+                let answer = try await intake.ask("query.alike", body, as: AlikeAnswer.self)
+                #expect(answer.results.first?.similar?.map(\.requestID) == [id])
             }
-            #expect(alike.map(\.requestID) == [record.id, booked])
             let customer = #"{"email": "\#(record.email)"}"#
             #expect(try await intake.ask("query.customer", customer, as: CustomerAnswer.self).bookings == 2)
             let today = Day(of: .now)

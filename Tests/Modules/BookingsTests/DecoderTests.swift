@@ -1,86 +1,56 @@
+import Foundation
 import Testing
 
 @testable import CarameloBookings
 
 @Suite struct DecoderTests {
-    /// Decodes bytes in pieces of the given size. Returns the text and the notes.
-    private func decode(
-        _ bytes: [UInt8], piece: Int = .max, encoding: String? = nil
-    ) throws -> (text: String?, notes: [String]) {
-        var decoder = try ImportDecoder(encoding: encoding)
-        var rest = bytes[...]
+    private static let names = "Ñáñez,Lecœur,D’angelo,Žofia\u{a0}Novák"
+
+    /// Decodes bytes in pieces of the given size.
+    private func decode(_ bytes: some Sequence<UInt8>, piece: Int = .max, encoding: String? = nil) throws -> String {
+        var rest = Array(bytes)[...]
+        var decoder = try ImportDecoder(start: Array(rest), encoding: encoding)
         var text = [UInt8]()
         while !rest.isEmpty {
             text += try decoder.decode(Array(rest.prefix(piece)), isLast: false)
             rest = rest.dropFirst(piece)
         }
-        text += try decoder.decode([], isLast: true)
-        return (String(validating: text, as: UTF8.self), decoder.notes)
+        return String(decoding: try text + decoder.decode([], isLast: true), as: UTF8.self)
     }
 
-    private static let name = "Inés Ñandú, 9 años"
-    private static let western: [UInt8] = name.unicodeScalars.map { UInt8($0.value) }
+    private func bytes(_ text: String, _ encoding: String.Encoding) throws -> Data {
+        try #require(text.data(using: encoding))
+    }
 
-    private func utf16(_ text: String, isLittle: Bool) -> [UInt8] {
-        text.utf16.flatMap { unit in
-            let bytes = [UInt8(truncatingIfNeeded: unit), UInt8(truncatingIfNeeded: unit >> 8)]
-            return isLittle ? bytes : bytes.reversed()
+    @Test(arguments: [1, 5, .max]) func followsTheByteOrderMark(piece: Int) throws {
+        #expect(try decode(Self.names.utf8, piece: piece) == Self.names)
+        for encoding in [String.Encoding.utf8, .utf16LittleEndian, .utf16BigEndian] {
+            let marked = try bytes("x\u{feff}" + Self.names, encoding).dropFirst(encoding == .utf8 ? 1 : 2)
+            #expect(try decode(marked, piece: piece, encoding: "windows-1252") == Self.names)
         }
-    }
-
-    @Test(arguments: [4, 5, .max]) func detectsTheEncoding(piece: Int) throws {
-        let name = Self.name
-        func expect(_ bytes: [UInt8], _ note: String?) throws {
-            let found = try decode(bytes, piece: piece)
-            #expect(found.text == name)
-            #expect(found.notes == (note.map { ["the encoding is \($0)"] } ?? []))
-        }
-        try expect(Array(name.utf8), nil)
-        try expect([0xEF, 0xBB, 0xBF] + name.utf8, nil)
-        try expect([0xFF, 0xFE] + utf16(name, isLittle: true), "UTF-16")
-        try expect([0xFE, 0xFF] + utf16(name, isLittle: false), "UTF-16")
-        try expect(utf16(name, isLittle: true), "UTF-16")
-        try expect(utf16(name, isLittle: false), "UTF-16")
-        try expect(Self.western, "Windows-1252")
-    }
-
-    /// The samples are in an MS-DOS, a Cyrillic and a Chinese encoding.
-    @Test(
-        arguments: [
-            [0x49, 0x6E, 0x82, 0x73], [0xC8, 0xE2, 0xE0, 0xED], [0xC0, 0xEE, 0xC4, 0xC8],
-        ] as [[UInt8]])
-    func asksForOtherEncodings(bytes: [UInt8]) {
-        #expect { try decode(bytes) } throws: { ($0 as? ImportFailure)?.message.contains("--encoding CP850") == true }
-    }
-
-    @Test func detectsMacRoman() throws {
-        #expect(try decode([0x49, 0x6E, 0x8E, 0x73, 0x2C, 0x4D, 0x87, 0x6C]).text == "Inés,Mál")
-    }
-
-    /// The byte 0x92 is an apostrophe on Windows, and í on the Mac.
-    @Test(arguments: ["Ana D’angelo,Sean O’connor", "O’Brien", "the client’s wife", "Martín", "Díaz"])
-    func tellsApostrophesFromAccents(text: String) throws {
-        let bytes = text.unicodeScalars.map { $0.isASCII ? UInt8($0.value) : 0x92 }
-        #expect(try decode(bytes).text == text)
-    }
-
-    @Test func asksIfBothEncodingsArePlausible() {
-        let failure = #expect(throws: ImportFailure.self) { try decode(Array("Sol".utf8) + [0x92] + "s,3".utf8) }
-        #expect(failure?.questions.first?.choices.map(\.label) == ["it is 'Sol’s'", "it is 'Solís'"])
     }
 
     @Test func usesAnExplicitEncoding() throws {
-        #expect(try decode([0x49, 0x6E, 0x82, 0x73], encoding: "CP850").text == "Inés")
+        #expect(try decode(bytes(Self.names, .windowsCP1252), encoding: "windows-1252") == Self.names)
+        #expect(try decode([0x49, 0x6E, 0x82, 0x73], encoding: "CP850") == "Inés")
         #expect(throws: ImportFailure.self) { try decode([0x49], encoding: "CP-none") }
+        #expect(throws: ImportFailure.self) { try decode([0x81], encoding: "windows-1252") }
     }
 
-    /// An invalid byte is not replaced by a guessed letter, so that only its row is refused.
-    @Test func doesNotRepairASingleInvalidByte() throws {
-        #expect(try decode(Array("Inés, Jos".utf8) + [0xE9]).text == nil)
-        #expect(try decode([0x81], encoding: "WINDOWS-1252").text == nil)
+    @Test(arguments: [1, .max], ["Lecœur,9", "Ñáñez", "José"])
+    func namesTheFirstInvalidLine(piece: Int, name: String) throws {
+        let text = try Array("Nombre\r\nInés\r\n".utf8) + bytes(name, .windowsCP1252)
+        let message = #expect(throws: ImportFailure.self) { try decode(text, piece: piece) }?.message ?? ""
+        #expect(message.hasPrefix("line 3 is not valid UTF-8") && message.contains("--encoding windows-1252"))
+    }
+
+    @Test func refusesUTF16WithoutAMark() throws {
+        let text = try bytes("Ana", .utf16LittleEndian)
+        #expect(throws: ImportFailure.self) { try decode(text) }
+        #expect(try decode(text, encoding: "UTF-16LE") == "Ana")
     }
 
     @Test(arguments: [1, 4, .max]) func normalizesLineEndings(piece: Int) throws {
-        #expect(try decode(Array("a\r\nb\rc\nd\r\r\ne\r".utf8), piece: piece).text == "a\nb\nc\nd\n\ne\n")
+        #expect(try decode("a\r\nb\rc\nd\r\r\ne\r".utf8, piece: piece) == "a\nb\nc\nd\n\ne\n")
     }
 }

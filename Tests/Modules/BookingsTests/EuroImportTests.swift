@@ -31,7 +31,7 @@ import Testing
         let rows = ["2025-07-01 00:30", "2025-12-01", "2025-10-26 02:30"].map { "\($0);\(SampleList.ana);90\n" }
         let list = try await SampleList("Fecha;\(SampleList.header);Total\n" + rows.joined(), "--history")
         #expect(
-            list.rows.map(\.pastSale?.confirmedAt)
+            list.rows.map(\.pastSale?.at)
                 == ["2025-06-30T22:30:00Z", "2025-12-01T11:00:00Z"].map { Timestamp($0) })
         #expect(list.problems[4]?.contains("add its offset") == true)
         #expect(list.notes.contains("read as Europe/Madrid"))

@@ -44,7 +44,7 @@ import Testing
     ])
     func zones(heading: String, time: String) async throws {
         let found = try await SampleList(sale(heading, time), "--history")
-        #expect(found.rows.map(\.pastSale?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
+        #expect(found.rows.map(\.pastSale?.at) == [Timestamp("2025-12-01T03:30:00Z")])
     }
 
     @Test("the default time zone is reported, and can be overridden")
@@ -52,7 +52,7 @@ import Testing
         let text = sale("Fecha", "2025-12-01 03:30")
         #expect(try await SampleList(text, "--history").notes.contains("read as Colombia's (UTC-5): --time-zone"))
         let found = try await SampleList(text, "--history", "--time-zone", "UTC")
-        #expect(found.rows.map(\.pastSale?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
+        #expect(found.rows.map(\.pastSale?.at) == [Timestamp("2025-12-01T03:30:00Z")])
         #expect(
             try await SampleList.stopMessage(sale("Date (PST)", "2025-12-01 03:30"), "--history").contains(
                 "--time-zone"))

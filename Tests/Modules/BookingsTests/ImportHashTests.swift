@@ -12,8 +12,14 @@ import Testing
         let values = ["7", "true", #""a@example.com""#, #""2030-01-01T00:00:00Z""#]
         let hashes = try values.map { value in
             var fields = try Fields.of(Array(#"{"\#(name)": \#(value)}"#.utf8))
-            return BookingRequest(&fields).importHash(batch: "")
+            return id(BookingRequest(&fields))
         }
-        #expect(hashes.contains { $0 != BookingRequest().importHash(batch: "") })
+        #expect(hashes.contains { $0 != id(BookingRequest()) })
+    }
+
+    private func id(_ request: BookingRequest) -> String {
+        RowIdentity(
+            ticket: Ticket(request), typedDestination: "", birthDate: nil, expiresAt: request.expiresAt, batch: ""
+        ).id
     }
 }

@@ -38,15 +38,6 @@ import Testing
         else { throw ImportFailure("\(items)") }
         // The duplicate has its own id, so that --doubles can book it later.
         #expect(last.request.requestID != first.request.requestID)
-        var rows = ImportRows(found.list, batch: "")
-        var record = ImportRecord(location: RowLocation(line: 1))
-        for (field, text) in zip(ImportField.ofRequests, ["Ana", "9", "ana@example.com", "Cali"]) {
-            record.values[field] = .text(text)
-        }
-        _ = rows.take(record)
-        #expect(
-            rows.hasGenerated(id: first.request.requestID) && !rows.hasGenerated(id: last.request.requestID)
-                && !rows.hasGenerated(id: "import-x"))
     }
 
     /// The expected ids are the output of `bookings import --dry-run --json` in release 0.3.
@@ -151,15 +142,25 @@ import Testing
         guard case .row(let row) = found.items[0], case .repeated(let again, 1) = found.items[1] else {
             throw ImportFailure("\(found.items)")
         }
-        #expect(row.hasOwnID && row.request.requestID == "a" && again.location.line == 2 && found.problems[3] != nil)
+        #expect(
+            row.fileID == .exact("a") && row.request.requestID == "a" && again.location.line == 2
+                && found.problems[3] != nil)
     }
 
     @Test func aFamilyMayShareTheNumberOfAnotherSystem() async throws {
         let rows = ["ZX81;Rosa;39;r@x.co;Cali", "ZX81;Leo;7;r@x.co;Cali", "ZX81;Leo;8;r@x.co;Cali"]
         let found = try await read(["Localizador;" + SampleList.header] + rows, "--columns", "Localizador=request_id")
-        #expect(found.names == ["Rosa", "Leo"] && found.ids[0] == "ZX81" && found.ids[1].hasPrefix("ZX81-"))
-        #expect(Array(found.problems.keys) == [4])
+        #expect(found.names == ["Rosa", "Leo", "Leo"] && found.ids[0] == "ZX81" && found.ids[1].hasPrefix("ZX81-"))
+        #expect(Set(found.ids).count == 3)
         #expect(try await read(["request_id;" + SampleList.header] + rows).names == ["Rosa"])
+    }
+
+    @Test(arguments: ["group_id", "Grupo", "Familia", "Group name"])
+    func aColumnOfGroupsIsHonouredOrStopsTheImport(heading: String) async throws {
+        let text = SampleList.text(with: heading, ["Gil", "Gil"])
+        #expect(try await SampleList.stopMessage(text).contains("--groups"))
+        #expect(try await SampleList(text, "--groups").rows.map(\.groupID) == ["Gil", "Gil"])
+        #expect(try await SampleList(text, "--columns", heading + "=").rows.map(\.groupID) == [nil, nil])
     }
 
     @Test func problemsNameTheirLine() async throws {

@@ -31,7 +31,7 @@ import Testing
             2;Gil;Eva;8;2018-09-30;a@x.co;Cali;
             """)
         #expect(found.names == ["Ana Gil", "Eva Gil"])
-        #expect(found.rows.map(\.hasBirthDate) == [false, true])
+        #expect(found.rows.map { $0.identity.birthDate != nil } == [false, true])
         #expect(found.requests.map(\.hasPet) == [true, false])
         #expect(found.notes.contains("'Fecha de nacimiento' is passenger_age"))
         #expect(found.notes.hasSuffix("ignored: 'Nº'"))

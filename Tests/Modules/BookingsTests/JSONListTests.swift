@@ -46,7 +46,7 @@ import Testing
     @Test("the strings of a wrapper object are added to its rows")
     func wrappedLists() async throws {
         let found = try await SampleList(
-            "{\"flight\": \"F1\", \"count\": 2, \"data\": [\n{\(ana)},\n{\(ana),\"pet\":1}\n]}")
+            "{\"flight\": \"F1\", \"count\": 2, \"data\": [\n{\(ana)},\n{\(ana.replacing("Ana", with: "Eva"))}\n]}")
         #expect(found.requests.map(\.flightID) == ["F1", "F1"] && found.rows.map(\.location.line) == [2, 3])
         #expect(found.notes.contains("ignored keys: 'count'"))
         let two = "{\"confirmed\": [{\(ana)}], \"waitlist\": [{\(ana),\"pet\":1}]}"

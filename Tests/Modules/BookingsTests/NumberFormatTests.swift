@@ -93,6 +93,6 @@ import Testing
         let file = try workbook(rows, format: "yyyy-mm-dd\"T\"hh:mm\"Z\"")
         #expect(try await SampleList(file, ["--history"]).problems[2]?.contains("has a number format with 'Z'") == true)
         let stated = try await SampleList(file, ["--history", "--time-zone", "UTC"])
-        #expect(stated.rows.first?.pastSale?.confirmedAt == Timestamp("2025-11-03T12:00:00Z"))
+        #expect(stated.rows.first?.pastSale?.at == Timestamp("2025-11-03T12:00:00Z"))
     }
 }

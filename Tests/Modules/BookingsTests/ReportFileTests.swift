@@ -29,7 +29,10 @@ import Testing
                 requestID: "a-\(index)", passengerName: value, passengerAge: index, email: "a@x.co",
                 destination: "Cali",
                 hasPet: true)
-            let row = ImportRow(location: RowLocation(line: index + 2, serial: index), request: request, hasOwnID: true)
+            let identity = RowIdentity(
+                ticket: Ticket(request), typedDestination: "Cali", birthDate: nil, expiresAt: nil, batch: "")
+            let row = ImportRow(
+                location: RowLocation(line: index + 2, serial: index), request: request, identity: identity)
             file.add(row, "rejected", "there is no such destination", "correct it", isRejected: index == 0)
         }
         file.finish()

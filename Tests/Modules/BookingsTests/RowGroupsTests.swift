@@ -35,6 +35,6 @@ import Testing
         #expect(try await SampleList(report, "--groups").names == ["Eva Paz"])
         let corrected = report.replacing("(at)", with: "@")
         #expect(try await SampleList(corrected, "--groups").rows.map(\.groupID) == ["G3", "G3", "G3", "G4"])
-        #expect(try await SampleList.stopMessage(corrected).contains("add --groups"))
+        #expect(try await SampleList.stopMessage(corrected).contains("--groups"))
     }
 }

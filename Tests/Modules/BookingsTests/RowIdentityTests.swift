@@ -1,3 +1,4 @@
+import CarameloContract
 import Testing
 
 @testable import CarameloBookings
@@ -31,7 +32,9 @@ import Testing
                 "import-19d54468596230aa0ad530a57aff0fa9", "import-d3f82eb74fc4d66fcf8d8d405b9fc12e",
                 "import-995be8592bb1337aa9adf97522ae7468",
             ])
-        #expect(found.rows[0].identity?.hash(namesake: "San Andrés").digits == "ec1624a03e6f7f1b401415c9a4b6de81")
+        var identity = found.rows[0].identity
+        identity.namesake = "San Andrés"
+        #expect(identity.hash.digits == "ec1624a03e6f7f1b401415c9a4b6de81")
         let sale = try await SampleList(SampleList.sale("Total", "208000"), "--history")
         #expect(sale.ids == ["history-967080a5207ea49bf0dc597c885bd705"])
     }

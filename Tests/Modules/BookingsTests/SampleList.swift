@@ -64,7 +64,7 @@ struct SampleList {
     var ids: [String] { requests.map(\.requestID) }
     /// The ids that release 1.3 generated for the rows.
     var formerIDs: [String] {
-        rows.compactMap(\.identity).map { $0.id($0.formerHash(destination: $0.typedDestination)) }
+        rows.map(\.identity).map { $0.formerID(destination: $0.typedDestination) }
     }
     var names: [String] { requests.map(\.passengerName) }
     var notes: String { list.notes.joined(separator: "; ") }

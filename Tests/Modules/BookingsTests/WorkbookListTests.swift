@@ -89,12 +89,28 @@ import Testing
             ("Enero", rows(SampleList.header, SampleList.ana)),
             ("Febrero", rows("Destino;Correo;Edad;Nombre", "Cali;l@x.co;7;Leo", "Cali;e@x.co;9;Eva")),
         ])
-        let (tally, report) = try await read(sample).reported()
+        let failure = await #expect(throws: ImportFailure.self) { try await read(sample) }
+        #expect(failure?.lines.joined().contains("--sheet Enero --sheet Febrero") == true)
+        let (tally, report) = try await read(sample, "--sheet", "Enero").reported()
         #expect(tally.skippedContent.summaryLines == ["1 sheet with 2 rows not read: 'Febrero'"])
         #expect(report.contains("Febrero!;left_out;"))
         let both = try await read(sample, "--sheet", "Enero", "--sheet", "Febrero")
         #expect(both.rows.map(\.location.shown) == ["line 2 of 'Enero'", "line 2 of 'Febrero'", "line 3 of 'Febrero'"])
         #expect(both.names == ["Ana Gómez", "Leo", "Eva"])
-        await #expect(throws: ImportFailure.self) { try await read(sample, "--strict") }
+    }
+
+    @Test(arguments: [("Leo;7;l@x.co;Cali", true), ("Preguntas;l@x.co", false)])
+    func aSheetWithoutHeadingsMayContinueTheList(line: String, stops: Bool) async throws {
+        let sample = SampleWorkbook(sheets: [("A", rows(SampleList.header, SampleList.ana)), ("B", rows(line))])
+        #expect(await ((try? read(sample)) == nil) == stops)
+    }
+
+    @Test func hiddenRows() async throws {
+        let hidden = rows("Leo;7;a@x.co;Cali").replacing("<row>", with: #"<row hidden="1">"#)
+        let sample = SampleWorkbook(sheets: [("A", rows(SampleList.header, SampleList.ana) + hidden)])
+        let failure = await #expect(throws: ImportFailure.self) { try await read(sample) }
+        #expect(failure?.lines.joined().contains("--hidden skip") == true)
+        #expect(try await read(sample, "--hidden", "skip").leftOut == [3])
+        #expect(try await read(sample, "--hidden", "keep").rows.count == 2)
     }
 }

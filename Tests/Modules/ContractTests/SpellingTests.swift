@@ -47,9 +47,6 @@ struct SpellingTests {
         let amounts = #""confirmedAt": "2020-01-01T00:00:00Z", "baseFare": 9, "Discount": 0, "Tax": 1, "petTax": 2"#
         #expect(try BookingRecord.read(body(#"{"requestId": "a", \#(member), \#(amounts)}"#)).price.total == 12)
         #expect(try QuoteRequest.read(body("{\(member)}")) == QuoteRequest(destination: "Cali", hasPet: true))
-        #expect(
-            try AlikeQuery.read(body(#"{"Rows": [{\#(member.replacing(#", "hasPet": true"#, with: ""))}]}"#)).rows.map(
-                \.email) == ["a@b"])
         #expect(try BookingCancel.read(body(#"{"request-id": "a"}"#)).requestID == "a")
         #expect(try FlightCancel.read(body(#"{"flightId": "a", "moveTo": "b"}"#)).moveTo == "b")
         #expect(try ReportQuery.read(body(#"{"From": "2026-01-01", "TO": "2026-01-02"}"#)).to == Day("2026-01-02"))

@@ -16,16 +16,24 @@ struct ConfirmationPrompt: ParsableArguments {
     func confirm(_ question: String, despite warnings: [String], always: Bool = false, _ broker: Broker)
         throws(ExitCode)
     {
-        Self.warn(warnings)
         if yes || warnings.isEmpty {
+            Self.warn(warnings)
             if always, asksRoutinely(broker) { try Self.ask(question) }
             return
         }
+        try Self.requireConsent(question, despite: warnings, code: "unaccepted_warning", option: "--yes", broker)
+    }
+
+    /// Prints warnings, and asks the user to accept them. With `--json`, they are also printed as a refusal.
+    static func requireConsent(
+        _ question: String, despite warnings: [String], code: CommandReply.Code, option: String, _ broker: Broker
+    ) throws(ExitCode) {
+        warn(warnings)
         if broker.json {
-            let detail = (warnings + [Self.advice("--yes")]).joined(separator: " ")
-            Output.standard.line(JSON.encode(CommandReply.failed("unaccepted_warning", detail)))
+            let detail = (warnings + [advice(option)]).joined(separator: " ")
+            Output.standard.line(JSON.encode(CommandReply.failed(code, detail)))
         }
-        try Self.requireConsent(question, option: "--yes", broker)
+        try requireConsent(question, option: option, broker)
     }
 
     /// Whether a question is asked even without a warning. Such a question refers to what standard output has shown.

@@ -4,7 +4,8 @@ import UnixSignals
 
 /// The subcommand `bookings import`, with its options and exit status. ``ImportRun`` does the work.
 ///
-/// The input file is called a list. Its rows pass through the subfolders in this order:
+/// The input file is called a list. Its rows pass through the subfolders in this order: `Reading`, `Inference`,
+/// `Prompts`, `Checking`, `Matching`, `Sending` and `Reporting`.
 ///
 /// `bookings comment --file` shares the first three steps. The folder `Comments` has its remaining steps.
 struct Import: AsyncParsableCommand {
@@ -13,13 +14,13 @@ struct Import: AsyncParsableCommand {
         abstract: "Request many bookings from a file, or backfill those of a previous system.",
         discussion: """
             The command reads CSV, Excel workbooks (.xlsx) and JSON as spreadsheets, databases and programs save them, \
-            in any usual encoding and with any usual separator. There may be a title above the table, and empty rows \
-            and columns.
+            with any usual separator. There may be a title above the table, and empty rows and columns. Text is UTF-8, \
+            unless it has a byte order mark: a plain CSV file from Excel needs --encoding windows-1252.
 
             On a terminal, the command shows how it interprets the file, asks about anything ambiguous, and sends the \
             rows after you confirm; --yes skips these steps. If an unmapped column could change what is booked, such \
-            as a status, a quantity or a surname, a non-interactive import sends nothing and exits with 65. The error \
-            message names the option that resolves the ambiguity.
+            as a status, a group or a surname, a non-interactive import sends nothing and exits with 65. So it does \
+            for hidden rows and further sheets. The error message names the option that resolves the ambiguity.
 
             A header row names the columns, in any order: passenger_name, passenger_age, email, destination. These are \
             optional: request_id, has_pet, has_promotion (true, false, yes, no, sí, 1, 0), flight_id, expires_at. \
@@ -28,13 +29,12 @@ struct Import: AsyncParsableCommand {
             for the day of the flight, or for today without a flight.
 
             Every row is checked before it is sent. Valid rows are sent, and rows with a problem are listed. To \
-            resume an interrupted import, run it again: nothing is booked twice. A row without request_id gets an id \
-            derived from its contents, regardless of accents, letter case and spaces in the name and the destination. \
-            Equal rows of different files are therefore one request. --batch distinguishes such rows, for example for a \
-            list that is booked each week.
+            resume an interrupted import, run it again.
 
-            A row that equals another in the file, or resembles an earlier booking, is listed and not sent: it may be \
-            a duplicate or a correction. --doubles books such rows as well.
+            Each row is compared with the passengers of its flight or, without a flight, with the sales to its \
+            destination and address. A row that equals a booking is not sent again. A row that may be the same \
+            passenger as a booking or another row is listed and not sent; --doubles books such rows as well. --batch \
+            books a list without flights anew, for example each week.
 
             A rejected row stays rejected. When you have removed the cause, for example by registering a destination, \
             --rejected requests only the rejected rows again. You can also correct the rows in the file \
@@ -48,7 +48,7 @@ struct Import: AsyncParsableCommand {
             import creates no duplicates.
 
             Limits: a text file of 2 GiB, a workbook of 512 MiB and 1,048,576 rows, a row of 64 KiB. A million rows \
-            take less than 100 MB of memory.
+            take less than 100 MB of memory; with --groups, each member takes another 2 KB.
 
             Examples:
               bookings import november.csv
@@ -59,7 +59,7 @@ struct Import: AsyncParsableCommand {
               bookings import --history --dates dmy ventas-2025.xlsx
               gunzip -c big.jsonl.gz | bookings import --rate 500 --json -
 
-            Exit status: 0 all confirmed, 1 some refused or not sent, 2 some outcomes pending, 65 the file is \
+            Exit status: 0 every row is booked, 1 some need attention, 2 some outcomes pending, 65 the file is \
             empty or ambiguous, 66 the file can't be read, 73 the report can't be written, 130 interrupted.
             """)
 
@@ -67,7 +67,7 @@ struct Import: AsyncParsableCommand {
     var file: String
     @Option(
         help: ArgumentHelp(
-            "Distinguishes rows without request_id from equal rows in other files, so that both are booked.",
+            "Book rows without a flight and a request_id anew, although another batch has equal rows.",
             valueName: "name"))
     var batch = ""
     @Flag(help: "Record the rows as past bookings that another system has confirmed.")
@@ -76,7 +76,7 @@ struct Import: AsyncParsableCommand {
     var amounts: AmountScale?
     @Flag(help: "Rows with the same group_id are booked together or not at all.")
     var groups = false
-    @Flag(help: "Also book possible duplicates: rows equal to others or similar to earlier bookings.")
+    @Flag(help: "Also book rows whose passengers may already have a booking.")
     var doubles = false
     @Flag(help: "Request only the rejected rows again.")
     var rejected = false

@@ -17,7 +17,8 @@ struct ImportRun: Sendable {
     /// Connects to the broker, and determines how the file is read. No row is sent yet.
     init(_ command: Import, _ rules: ListRules) async throws(ImportFailure) {
         self.command = command
-        state = ImportState(isJSON: command.broker.json, isWaiting: command.isWaiting)
+        state = ImportState(
+            isJSON: command.broker.json, isWaiting: command.isWaiting, retriesRejected: command.rejected)
         file = try ImportFile(command.file, report: rules.options.report)
         client = rules.options.dryRun ? nil : try await Self.connect(command.broker)
         validator = await ImportValidator(command, file, client)
@@ -98,9 +99,7 @@ struct ImportRun: Sendable {
         var checked = try await validator.rows(of: list, isLastPass: true)
         while let items = try await checked.next() {
             await state.recordProgress(checked.fractionRead)
-            var sendable = await state.take(items)
-            await validator.holdBackDuplicates(&sendable, of: &checked, state)
-            try await use(sendable)
+            try await use(await state.take(items))
         }
     }
 
@@ -133,14 +132,9 @@ struct ImportRun: Sendable {
         let timeout = command.broker.timeout
         return await withTaskGroup { group in
             var sender = ImportSender(
-                client: client, state: state, timeout: timeout, rate: command.rate,
-                isHistory: command.history, isRetry: command.rejected)
+                client: client, state: state, timeout: timeout, rate: command.rate, isHistory: command.history)
             do throws(ImportFailure) {
                 try await readRows { rows throws(ImportFailure) in
-                    var rows = rows
-                    if command.rejected {
-                        rows = try await RequestChain.chooseRejected(rows, client, state, timeout: timeout)
-                    }
                     try await sender.send(rows, in: &group)
                 }
                 try await sender.finish(in: &group)

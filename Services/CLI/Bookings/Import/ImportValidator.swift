@@ -1,9 +1,8 @@
 import CarameloClient
 import CarameloCommandLine
-import CarameloContract
 
-/// Runs the checks that an import makes before it sends rows: it infers the columns, validates the rows, and looks for
-/// duplicates of earlier bookings. A dry run has no client, and skips the checks that query the services.
+/// Runs the checks that an import makes before it sends rows: it infers the columns, validates the rows, and compares
+/// them with the stored bookings. A dry run has no client, and skips the checks that query the services.
 struct ImportValidator: Sendable {
     private let command: Import
     private let file: ImportFile
@@ -17,8 +16,8 @@ struct ImportValidator: Sendable {
         self.file = file
         self.client = client
         timeout = min(command.broker.timeout, .seconds(5))
-        // Only `--no-wait` continues without the destinations.
-        let wait = command.noWait ? timeout : command.broker.timeout
+        // Only `--no-wait --doubles` continues without the destinations.
+        let wait = command.noWait && command.doubles ? timeout : command.broker.timeout
         lookup = if let client { await ImportLookup(client, timeout: wait) } else { ImportLookup() }
     }
 
@@ -50,60 +49,17 @@ struct ImportValidator: Sendable {
         var rows = ImportRows(list, batch: command.batch)
         rows.lookup = lookup
         let reader = try await ListReader(file, list, isLastPass: isLastPass)
-        var checked = CheckedRows(reader, rows, hasGroups: command.groups, client, timeout: timeout)
-        guard isLastPass, let client else { return checked }
-        if command.noWait, !lookup.hasDestinations {
-            file.printNotes([
-                "booking-intake has not answered, so rows that release 1.3 or earlier imported are not recognised"
-            ])
-        } else {
-            let search = RowSearch(
-                client: client, lookup: lookup, timeout: command.broker.timeout, retriesRejected: command.rejected)
-            checked.earlierImports = EarlierImports(search)
+        var checked = CheckedRows(reader, rows, hasGroups: list.rules.purpose == .groups, client, timeout: timeout)
+        checked.retriesRejected = command.rejected
+        guard let client else { return checked }
+        guard lookup.hasDestinations else {
+            if command.noWait, command.doubles { return checked }
+            throw ImportFailure(
+                "booking-intake has not answered, so the rows can't be compared with the bookings. Nothing was sent: "
+                    + "try again later, or add --no-wait --doubles to queue rows that were never imported", status: 2)
         }
+        checked.matcher = try await RowMatcher(
+            client, lookup, awaitsQueues: !command.doubles, timeout: command.broker.timeout)
         return checked
-    }
-
-    /// Removes possible duplicates of earlier bookings from `rows`, and reports them. The check is skipped if the user
-    /// has declared the rows to be new, for example with `--batch`.
-    func holdBackDuplicates(_ rows: inout [ImportRow], of checked: inout CheckedRows, _ state: ImportState) async {
-        guard let client, !checked.rows.allowsDuplicates, command.batch.isEmpty, !command.rejected,
-            checked.rows.lookup.mayQuerySimilar
-        else { return }
-        let candidates = rows.filter { !$0.hasOwnID && !$0.isStored && $0.groupID == nil }
-        let found = await checked.rows.lookup.bookings(like: candidates, from: client, timeout: timeout)
-        if !checked.rows.lookup.mayQuerySimilar {
-            file.printNotes(["this user may not search earlier bookings, so rows are not compared with them"])
-        }
-        if found.isEmpty { return }
-        var remaining: [ImportRow] = []
-        for row in rows {
-            let id = row.request.requestID
-            let similar = found[id] ?? []
-            // A similar booking is not a duplicate if it comes from another row of this file (twins, for example), or
-            // if an earlier import has booked this same row.
-            let isBooked = similar.contains { ImportHash.isRetry($0.requestID, of: id) }
-            let matches = isBooked ? [] : similar.filter { !checked.hasRow(withID: $0.requestID) }
-            if let match = await firstInScope(among: matches, client) {
-                await state.holdBack(row, "like booking \(match.bookingNumber) of \(match.passengerName.shown)")
-            } else {
-                remaining.append(row)
-            }
-        }
-        rows = remaining
-    }
-
-    /// Returns the first booking that may belong to the publisher that `--publisher` names. Only bookings that are
-    /// known to have a different publisher are skipped.
-    private func firstInScope(
-        among bookings: [AlikeAnswer.Booking], _ client: BookingClient
-    ) async -> AlikeAnswer.Booking? {
-        guard let scope = command.broker.scope else { return bookings.first }
-        for booking in bookings {
-            let owner = try? await client.owner(of: booking.requestID, timeout: timeout)
-            // An earlier import with the same `--publisher` may have been stored under the publisher `unknown`.
-            if [nil, scope.name, "unknown"].contains(owner) { return booking }
-        }
-        return nil
     }
 }

@@ -18,6 +18,8 @@ struct AdditionalPassenger: ExpressibleByArgument {
 }
 
 extension Broker {
+    static func memberID(at index: Int, of groupID: String) -> String { "\(groupID).\(index + 1)" }
+
     /// Books several seats, all or none, and prints the outcomes.
     /// - Parameters:
     ///   - groupID: the group's id, which is also the prefix of the request ids.
@@ -28,7 +30,7 @@ extension Broker {
         async throws
     {
         let members = requests.enumerated().map { index, fields in
-            fields.merging(["request_id": .text("\(groupID).\(index + 1)")]) { $1 }
+            fields.merging(["request_id": .text(Self.memberID(at: index, of: groupID))]) { $1 }
         }
         let body = JSON.encode(GroupRequest(groupID: groupID, requests: members))
         try await connected { client throws(ClientError) in

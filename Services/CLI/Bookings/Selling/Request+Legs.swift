@@ -48,8 +48,8 @@ extension Request {
         let typed = destinations.last.map { [Leg(destination: $0, flightID: flights.first)] }
         if isSentAsTyped || flights.isEmpty, let typed { return (typed, []) }
         guard let itinerary = try await broker.itinerary(of: flightIDs) else {
-            // A single leg with a typed destination is sent anyway. The broker queues it until the services are back.
-            if flightIDs.count == 1, let typed { return (typed, []) }
+            // A single leg with a typed destination needs no lookup. The broker queues it until the services are back.
+            if flightIDs.count == 1, doubles, let typed { return (typed, []) }
             Output.error.line("bookings: the flights could not be looked up. Nothing was sent.")
             throw ExitCode(2)
         }

@@ -21,9 +21,10 @@ struct Request: AsyncParsableCommand {
         abstract: "Book one or more passengers on one or more flights, and wait for the outcome.",
         discussion: """
             Every passenger gets a seat on every flight, or nothing is booked. The command checks the flights first, \
-            so that the customer gets no mail about a typing mistake. With --json or --no-wait, a request with \
-            --destination and a single flight is sent unchecked. A destination that has flights needs --flight.
+            so that the customer gets no mail about a typing mistake. With --json or --no-wait, the services check a \
+            request with --destination and a single flight. A destination that has flights needs --flight.
 
+            A passenger who may already have a seat on the flight is not booked without --doubles. \
             Repeating a request with the same --id creates no duplicate, and shows the current state. An \
             undeliverable address or flights that don't connect cause a warning: a terminal asks, and a script stops \
             unless it has --yes. A sale with several flights shows its total on a terminal, and takes place only at \
@@ -72,6 +73,8 @@ struct Request: AsyncParsableCommand {
     var id: String?
     @Flag(name: .customLong("no-wait"), help: "Only publish the request; don't wait for its outcome.")
     var noWait = false
+    @Flag(help: "Book a passenger who seems to have a seat on the flight already.")
+    var doubles = false
     @Flag(help: "Only show the prices and their total.")
     var dryRun = false
     @OptionGroup var confirmation: ConfirmationPrompt
@@ -98,6 +101,7 @@ struct Request: AsyncParsableCommand {
         let (legs, warnings) = try await legs()
         let typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }
+        if !dryRun { try await checkForSecondSeats(typed, id: requestID) }
         guard let requests = try await approve(typed, expecting: total, despite: warnings) else { return }
         if requests.count > 1 {
             return try await broker.requestGroup(requestID, requests, to: destinations.last, isWaiting: !noWait)
@@ -114,7 +118,9 @@ struct Request: AsyncParsableCommand {
                 let reply = try await client.request(body, requestID: requestID, timeout: broker.timeout)
                 return try await show(reply, by: client)
             } catch {
-                Output.error.line("Request \(requestID.printable) has no outcome yet.")
+                Output.error.line(
+                    "Request \(requestID.printable) has no outcome yet. To wait for it, repeat the command with --id "
+                        + requestID.shellWord)
                 throw error
             }
         }

@@ -8,27 +8,27 @@ struct TimetableFile {
         var cells: [TimetableColumn: String] = [:]
         var formats: [TimetableColumn: Workbook.Format] = [:]
         var units = TimetableUnits()
+        /// How the heading describes the value in the column of the flight.
+        var naming = TimetableLayout.FlightNaming.id
         /// The reason why the row can't be used.
         var problem: TimetableRemark?
 
         /// The cleaned text of a cell; nil if the file lacks the column.
-        subscript(column: TimetableColumn) -> String? { cells[column]?.repaired.cleaned }
-
-        /// The flight id both as written and cleaned, because the id of a stored flight may contain extra spaces.
-        var possibleIDs: [String] { [cells[.flightID], self[.flightID]].compactMap(\.self).filter { !$0.isEmpty } }
+        subscript(column: TimetableColumn) -> String? { cells[column]?.cleaned }
     }
 
     /// All rows are checked before any row is sent, so they are kept in memory.
     static let maxRows = 200_000
 
     private(set) var rows: [Row] = []
-    /// The parts of the file that were skipped, and the detected encoding.
+    /// The parts of the file that were skipped.
     private(set) var notes: [String] = []
     /// Warnings that apply to whole columns.
     private(set) var warnings: [String] = []
     private let options: TimetableOptions
     private let rules: ListRules
     private var hasExportedNames = false
+    private var hiddenRows = 0
     private var amountHeadings: [String] = []
     /// The columns of dates and times in the current sheet, by index.
     private var profiles: [Int: ColumnProfile] = [:]
@@ -39,7 +39,7 @@ struct TimetableFile {
         rules = try options.rules()
         var reader = try await TableReader(file, rules)
         while let table = try await reader.next() { try add(table) }
-        notes += reader.source.notes
+        if hiddenRows > 0 { notes.append("hidden rows are read too: there are \(hiddenRows)") }
         let otherSheets = try (reader.source as? WorkbookRows)?.skippedSheets() ?? []
         let other = otherSheets.first { $0.isList && ($0.hasExportedNames || !hasExportedNames) }
         if options.sheet.isEmpty, let other {
@@ -65,6 +65,8 @@ struct TimetableFile {
         for source in table.rows where !header.isRepeated(by: source) {
             var row = Row(location: RowLocation(line: source.line, sheet: options.sheet.count > 1 ? header.sheet : nil))
             row.units = units
+            row.naming = layout.naming
+            if source.isHidden { hiddenRows += 1 }
             for (column, index) in layout.columns {
                 let text = index < source.cells.count ? source.cells[index] : ""
                 row.cells[column] = header.sheet == nil ? text.formulaUnescaped : text

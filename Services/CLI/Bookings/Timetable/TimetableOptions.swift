@@ -17,7 +17,8 @@ struct TimetableOptions: ParsableArguments {
     var timeZone: String?
     @Option(help: ArgumentHelp("A workbook's sheet; can be repeated. By default the first.", valueName: "name"))
     var sheet: [String] = []
-    @Option(help: ArgumentHelp("The encoding of a CSV file; by default it is detected.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp("The encoding of a CSV file, such as windows-1252; by default UTF-8.", valueName: "name"))
     var encoding: String?
 
     func validate() throws {

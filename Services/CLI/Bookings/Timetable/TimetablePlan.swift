@@ -45,10 +45,13 @@ struct TimetablePlan {
         for titles in Set(file.rows.map(\.units.titles)) { amountHints[titles] = titles.compactMap(AmountHint.init) }
         origins = TimetableOrigins(registered: destinations.map(\.destination))
         var firstLocations: [String: RowLocation] = [:]
-        for row in file.rows {
-            var entry = compare(row, with: row.possibleIDs.compactMap { flights[$0] }.first, force: force)
+        for row in file.rows(identifiedAmong: flights) {
+            var entry = compare(row, with: row.writtenIDs.compactMap { flights[$0] }.first, force: force)
             if let first = firstLocations[entry.flightID], !entry.flightID.isEmpty {
-                let text = "has the same flight_id: each day's flight needs its own id"
+                let text =
+                    row.naming == .id
+                    ? "has the same flight_id: give each day's flight its own id, or name the column 'Flight no.'"
+                    : "has the same flight and date"
                 entry.reject([TimetableRemark("\(first.shown) \(text)", kind: text)])
             } else {
                 firstLocations[entry.flightID] = row.location

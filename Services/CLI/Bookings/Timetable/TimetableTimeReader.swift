@@ -64,6 +64,13 @@ struct TimetableTimeReader {
         return time
     }
 
+    /// The day of the departure as the row writes it; nil if the row has no readable date.
+    var writtenDay: Day? {
+        if let day = try? day(in: .date) { return day }
+        guard case .day(let day) = date(plainDate(row[.departsAt] ?? "", .departsAt), .departsAt) else { return nil }
+        return day
+    }
+
     /// A cell's text, with the parts that only its number format shows.
     private func shownText(_ column: TimetableColumn) throws(TimetableRemark) -> String {
         let text = row[column] ?? ""

@@ -33,8 +33,15 @@ struct PublisherLoginTests {
             try "Nombre;Edad;Correo;Destino\nLuis;9;luis@example.com;Cali\n".write(
                 toFile: file, atomically: true, encoding: .utf8)
             let imported = try await system.command("import", file, as: url)
-            #expect(imported.contains("not compared") && !imported.contains("can't receive outcomes"), "\(imported)")
+            #expect(!imported.contains("can't receive outcomes"), "\(imported)")
             #expect(try await system.bookings("publisher = '\(name)'") == 2)
+            try await system.command("request --name Iris --age 30 --email iris@example.com --destination Cali")
+            // Luis is compared with the publisher's own booking, but Iris not with that of the other publisher.
+            try "Nombre;Edad;Correo;Destino\nLuiz;9;luis@example.com;Cali\nIris;31;iris@example.com;Cali\n".write(
+                toFile: file, atomically: true, encoding: .utf8)
+            let again = try await system.command("import", file, as: url, status: 1)
+            #expect(again.contains("'Luiz' is like booking"), "\(again)")
+            #expect(try await system.bookings("publisher = '\(name)' AND passenger_age = 31") == 1)
             #expect(try await system.stored("SELECT count(*) FROM logins WHERE name = '\(name)'") == 1)
             #expect(
                 try await system.command("customer ana@example.com", as: url, status: 69).contains("query.customer"))

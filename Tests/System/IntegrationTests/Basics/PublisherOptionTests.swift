@@ -41,15 +41,15 @@ struct PublisherOptionTests {
         }
     }
 
-    @Test("an import for a publisher is compared with that publisher's bookings only")
+    @Test("an import with a shared login is compared with the bookings of all publishers")
     func imports() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.command("request \(Self.passenger) --publisher shop-7")
             let file = "\(TestEnvironment.folder)/\(system.name).csv"
             try "Nombre;Edad;Correo;Destino\nAna;31;ana@example.com;Cali\n".write(
                 toFile: file, atomically: true, encoding: .utf8)
-            #expect(try await system.command("import --publisher shop-7", file, status: 1).contains("like booking"))
-            try await system.command("import --publisher shop-8", file)
+            #expect(try await system.command("import --publisher shop-8", file, status: 1).contains("like booking"))
+            try await system.command("import --publisher shop-8 --doubles", file)
             #expect(try await system.bookings("publisher = 'shop-8'") == 1)
         }
     }

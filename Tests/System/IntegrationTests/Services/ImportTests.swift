@@ -86,8 +86,8 @@ struct ImportTests {
                 #expect((status, summary["doubles"] as? Int, summary["confirmed"] as? Int) == (1, 1, 3))
                 #expect(rows.contains { ($0["problem"] as? String)?.hasPrefix("like booking ") == true })
                 #expect(try await system.bookings() == 4)
-                // Importing the report also skips the duplicate, unless `--doubles` is given.
-                #expect(try await runImport([report], system).status == 0)
+                // Importing the report also holds the duplicate back, unless `--doubles` is given.
+                #expect(try await runImport([report], system).status == 1)
                 #expect(try await system.bookings() == 4)
                 #expect(try await runImport(["--doubles", report], system).status == 0)
                 #expect(try await system.bookings() == 5)

@@ -1,14 +1,23 @@
 import CarameloClient
 
-/// Reads and validates the rows of a list in batches. With `--groups`, the rows of groups are returned last, because a
-/// group is complete only at the end of the file.
+/// Reads the rows of a list in batches, validates them, and compares them with the stored bookings.
+///
+/// Two kinds of rows are returned last, because they can be decided only at the end of the file: the members of groups,
+/// and rows that resemble a booking, which may turn out to belong to a later row.
 struct CheckedRows {
+    /// Beyond this number, a row that resembles a booking is decided at once, which holds it back in case of doubt.
+    private static let maxDeferred = 5_000
+
     private var reader: ListReader
-    var rows: ImportRows
-    /// Nil unless the rows will be sent.
-    var earlierImports: EarlierImports?
-    /// Nil without `--groups`, and after the groups have been returned.
+    private var rows: ImportRows
+    /// Nil if the services are not asked.
+    var matcher: RowMatcher?
+    /// The value of `--rejected`.
+    var retriesRejected = false
+    /// Nil without `--groups`.
     private var groups: RowGroups?
+    private var deferred: [ImportItem] = []
+    private var isAtEnd = false
     /// For looking up destinations and flights; nil in a dry run.
     private let client: BookingClient?
     private let timeout: Duration
@@ -24,32 +33,46 @@ struct CheckedRows {
         self.timeout = timeout
     }
 
-    /// Whether a request id belongs to a row that has been read.
-    func hasRow(withID id: String) -> Bool { rows.hasGenerated(id: id) || earlierImports?.hasMatched(id: id) == true }
-
     /// Returns the next batch, which may be empty. Returns nil at the end of the file, or if the task is cancelled.
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
+        if isAtEnd { return nil }
         let records = try await reader.next()
         // A cancelled read may end within a row, or within a group.
         if Task.isCancelled { return nil }
         guard let records else {
-            defer { groups = nil }
-            return groups?.finish()
+            isAtEnd = true
+            let parties = deferred.map { [decided($0)] } + (groups?.finish(deciding: decided) ?? [])
+            return parties.flatMap(selected)
         }
         if let client {
             await rows.lookup.fetchDepartures(
                 Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
         }
         var checked = records.map { rows.take($0) }
-        try await earlierImports?.match(&checked, of: records)
+        try await matcher?.match(&checked, reading: rows.read)
         var items: [ImportItem] = []
-        for (record, item) in zip(records, checked) {
-            if groups == nil {
-                items.append(item)
-            } else if let single = groups?.add(record, item) {
-                items.append(single)
+        for (record, item) in zip(records, checked) where groups?.keeps(record, item) != true {
+            if item.isProvisional, deferred.count < Self.maxDeferred {
+                deferred.append(item)
+            } else {
+                items += selected([decided(item)])
             }
         }
         return items
+    }
+
+    private func decided(_ item: ImportItem) -> ImportItem { matcher?.decided(item) ?? item }
+
+    /// Decides which rows of a party are sent. A party is a group, or a single row.
+    ///
+    /// A rejected row is sent again only with `--rejected`, or with a corrected row of its group. `--rejected` sends no
+    /// other party.
+    private func selected(_ party: [ImportItem]) -> [ImportItem] {
+        let rows = party.compactMap { if case .row(let row) = $0 { row } else { nil } }
+        if rows.contains(where: { ($0.rejection != nil) == retriesRejected }) { return party }
+        return party.map { item in
+            guard case .row(let row) = item else { return item }
+            return row.rejection.map { .stored(row, $0) } ?? .unrequested(row)
+        }
     }
 }

@@ -2,59 +2,68 @@ import CarameloContract
 
 /// A validated row, with the request to send for it.
 struct ImportRow: Sendable {
+    /// An id that the file supplies.
+    enum FileID: Sendable, Equatable {
+        /// The value of a column named `request_id`, which belongs to this row alone.
+        case exact(String)
+        /// Another system's booking number, which companions and further flights may share.
+        case number(String)
+
+        var text: String {
+            switch self {
+            case .exact(let text), .number(let text): text
+            }
+        }
+    }
+
     let location: RowLocation
     var request: BookingRequest
-    /// Whether the id comes from the file. Otherwise it is a hash of the row.
-    var hasOwnID: Bool
-    /// Whether the file has a date of birth instead of an age.
-    var hasBirthDate = false
-    /// With `--history`: the time and price of the confirmation in another system.
-    var pastSale: PastSale?
+    var identity: RowIdentity
+    var fileID: FileID?
+    /// Whether the row is booked although its passenger may already have a booking. That is the case with `--doubles`,
+    /// and if `--set` supplies the name, because the rows of different passengers can then be equal.
+    var allowsDuplicates = false
     /// The name of the group that is booked all or nothing; nil without `--groups`.
     var groupID: String?
     /// The invalid contact values that were dropped from the request, for the report.
     var ignored: [String] = []
+    /// The earlier request for this row, if it was rejected. ``request`` then has the id for a retry.
+    var rejection: StoredRequest?
+    /// The time at which an earlier run stored the request, if that is still pending. Only its outcome is needed.
+    var pendingSince: Timestamp?
 
-    /// The source of a generated id; nil if the id comes from the file.
-    var identity: RowIdentity?
-    /// For an id from the file: the ids under which an earlier import may have stored the row in another spelling, in
-    /// order of preference.
-    var possibleIDs: [String] = []
-    /// Whether an earlier import has stored the request, so that only its outcome is needed.
-    var isStored = false
+    /// With `--history`: the time and price of the confirmation in another system.
+    var pastSale: Ticket.Sale? { identity.ticket.sale }
 
-    /// The same row with a generated id.
-    func renamed(_ requestID: String) -> ImportRow {
-        var row = self
-        row.request.requestID = requestID
-        row.hasOwnID = false
-        row.isStored = false
-        return row
-    }
+    /// Whether the row needs a seat that its passenger may have only once, whatever the ids and batches.
+    var isExclusive: Bool { request.flightID != nil && !allowsDuplicates }
 
     func isInGroup(of other: ImportRow) -> Bool {
         groupID != nil && groupID == other.groupID && location.sheet == other.location.sheet
     }
 }
 
-/// The result of checking a row.
+/// The result of checking a row, first against the other rows and then against the stored bookings.
 enum ImportItem: Sendable {
+    /// The row has no booking.
     case row(ImportRow)
-    /// An earlier line has the same request with the same id.
+    /// An earlier line has the same request with the same `request_id`.
     case repeated(ImportRow, firstLine: Int)
-    /// An earlier line has the same values, and neither line has an id. The row may be a second booking or an
-    /// accidental duplicate.
+    /// An earlier line is for the same passenger and journey.
     case duplicate(ImportRow, firstLine: Int)
     /// The row's values are invalid, for the given reason.
     case problem(ImportRecord, String)
     /// The row was not validated, because its ``ImportRecord/disposition`` already excludes it.
     case excluded(ImportRecord)
 
-    /// The row, if it is valid and has an id that no earlier line has.
-    var validRow: ImportRow? {
-        switch self {
-        case .row(let row), .duplicate(let row, _): row
-        case .repeated, .problem, .excluded: nil
-        }
-    }
+    /// The row's request is stored, or another request has its `request_id`.
+    case stored(ImportRow, StoredRequest)
+    /// The row's id belongs to a booking that the login may not see.
+    case foreign(ImportRow)
+    /// The row's passenger may have one of these bookings.
+    case similar(ImportRow, [StoredRequest])
+    /// The row is left out, but its passenger has one of these bookings.
+    case leftOut(ImportRecord, [StoredRequest])
+    /// `--rejected` does not send the row, because it was never requested.
+    case unrequested(ImportRow)
 }

@@ -65,14 +65,6 @@ extension Unicode.Scalar {
 extension String {
     /// The text in a form for comparisons that ignore case, accents and punctuation. See `Text.folded(_:)`.
     var folded: String { Text.folded(self) }
-
-    /// Like ``folded``, but removes only the accents of Spanish and Portuguese. Releases up to 1.3 derived request
-    /// ids from this form, so it must never change.
-    var foldedForIDs: String {
-        Text.nfc(self).unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }
-            .map(\.properties.lowercaseMapping)
-            .map { "áàâãäéèêëíìîïóòôõöúùûüñç".contains($0) ? $0.folded : $0 }.joined()
-    }
 }
 
 extension Int {
@@ -83,6 +75,11 @@ extension Int {
 extension [String] {
     /// The first 20 strings, quoted and separated by commas, for a message.
     var listed: String { prefix(20).map(\.shown).joined(separator: ", ") + (count > 20 ? ", …" : "") }
+
+    /// The strings as an enumeration, such as `name, age and flight`.
+    var inWords: String {
+        count < 2 ? joined() : dropLast().joined(separator: ", ") + " and " + suffix(1).joined()
+    }
 }
 
 extension Array where Element: Equatable {

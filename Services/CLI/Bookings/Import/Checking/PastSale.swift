@@ -3,21 +3,10 @@ import CarameloLanguages
 import CarameloTime
 import CarameloWorkbook
 
-/// The time and the amounts of a booking that another system has confirmed.
-struct PastSale: Sendable, Equatable {
-    let confirmedAt: Timestamp
-    let price: Price
-
-    /// Adds the sale to the hash of a row, so that two purchases of one passenger get different ids.
-    func add(to hash: inout ImportHash) {
-        for number in [Int(confirmedAt.milliseconds), price.baseFare, price.discount, price.tax, price.petTax] {
-            hash.add(number)
-        }
-    }
-
+extension Ticket.Sale {
     /// Writes the time and the amounts into the fields of a row, for the report file.
     func write(to values: inout ImportValues) {
-        values[.confirmedAt] = .text(confirmedAt.description)
+        values[.confirmedAt] = .text(at.description)
         let amounts: [(ImportField, Int)] = [
             (.totalPrice, price.total), (.baseFare, price.baseFare), (.discount, price.discount), (.tax, price.tax),
             (.petTax, price.petTax),
@@ -29,14 +18,14 @@ struct PastSale: Sendable, Equatable {
 extension ImportRow {
     /// The command `booking.record` for a row with a ``pastSale``.
     var record: BookingRecord? {
-        pastSale.map { BookingRecord(request: request, confirmedAt: $0.confirmedAt, price: $0.price) }
+        pastSale.map { BookingRecord(request: request, confirmedAt: $0.at, price: $0.price) }
     }
 }
 
 /// Parses and validates the confirmation time and the amounts of a row of `--history`.
 struct PastSaleReader {
     /// Nil if the row has a ``problem``.
-    private(set) var sale: PastSale?
+    private(set) var sale: Ticket.Sale?
     /// The day of the sale, for which the passenger's age is calculated; nil if it is unknown.
     private(set) var day: Day?
     private var problems: [String] = []
@@ -53,7 +42,7 @@ struct PastSaleReader {
             if values[.hasPet] == nil, price.petTax > 0 { values[.hasPet] = .flag(true) }
             if values[.hasPromotion] == nil, price.discount > 0 { values[.hasPromotion] = .flag(true) }
         }
-        if let time, let price { reader.sale = PastSale(confirmedAt: time, price: price) }
+        if let time, let price { reader.sale = Ticket.Sale(at: time, price: price, isRecord: true) }
         return reader
     }
 

@@ -1,7 +1,7 @@
 import CarameloContract
 
-/// Collects the rows of each group for `--groups`. They need not be adjacent in their sheet. If one row of a group has
-/// a problem, no row of that group is sent.
+/// Collects the rows of each group for `--groups`. They need not be adjacent in their sheet. The rows that have no
+/// booking yet are sent together, or not at all if another row of the group has a problem.
 struct RowGroups {
     private struct Key: Hashable {
         let sheet: String?
@@ -20,35 +20,38 @@ struct RowGroups {
     /// The number of entries of ``unreadable`` whose `around` already includes the group of the following row.
     private var unreadableWithNextGroup = 0
 
-    /// - Returns: the item if it is not part of a group; nil if it is kept until ``finish()``.
-    mutating func add(_ record: ImportRecord, _ item: ImportItem) -> ImportItem? {
+    /// - Returns: whether the item is part of a group, and is kept until ``finish(deciding:)``.
+    mutating func keeps(_ record: ImportRecord, _ item: ImportItem) -> Bool {
         let name = record.values.text(.groupID).cleaned
         let key = name.isEmpty ? nil : Key(sheet: record.location.sheet, name: name.lowercased())
         switch record.disposition {
-        case .leftOut, .notARow: return item
+        case .leftOut, .notARow: return false
         case .unreadable:
             unreadable.append((record.location, key, [lastGroup].compactMap(\.self)))
-            return item
+            return false
         case .accepted, .problem: break
         }
         lastGroup = key
         for index in unreadableWithNextGroup..<unreadable.count { unreadable[index].around += [key].compactMap(\.self) }
         unreadableWithNextGroup = unreadable.count
-        guard let key else { return item }
-        if case .repeated = item { return item }
+        guard let key else { return false }
+        if case .repeated = item { return false }
         if members[key] == nil { order.append(key) }
         members[key, default: []].append((record, item))
-        return nil
+        return true
     }
 
-    /// Returns the items of all groups, group by group.
-    func finish() -> [ImportItem] {
+    /// Returns the items of each group.
+    /// - Parameter decide: returns the final result for a provisional item.
+    func finish(deciding decide: (ImportItem) -> ImportItem) -> [[ImportItem]] {
         var unreadableMembers: [Key: RowLocation] = [:]
         for row in unreadable {
             let named = row.named.flatMap { members[$0] == nil ? nil : [$0] }
             for key in named ?? row.around { unreadableMembers[key] = row.location }
         }
-        return order.flatMap { items(of: members[$0] ?? [], besideUnreadable: unreadableMembers[$0]) }
+        return order.map { key in
+            items(of: members[key, default: []].map { ($0, decide($1)) }, besideUnreadable: unreadableMembers[key])
+        }
     }
 
     private func items(of members: [Member], besideUnreadable unreadable: RowLocation?) -> [ImportItem] {
@@ -74,9 +77,12 @@ struct RowGroups {
     private static func groupProblem(in members: [Member]) -> String? {
         for (record, item) in members {
             switch item {
-            case .row, .repeated: continue
-            case .duplicate: return "\(record.location.shown) is equal to another row: remove it, or add --doubles"
-            case .problem, .excluded: return "\(record.location.shown) has a problem"
+            case .row, .repeated, .leftOut, .unrequested: continue
+            case .stored(let row, let booking)
+            where booking.isActive && row.identity.ticket.differences(from: booking.ticket).isEmpty:
+                continue
+            case .duplicate, .similar: return "\(record.location.shown) may be a duplicate: remove it, or add --doubles"
+            case .problem, .excluded, .stored, .foreign: return "\(record.location.shown) has a problem"
             }
         }
         let maxSize = BookingGroup.sizes.upperBound

@@ -1,63 +1,84 @@
 import CarameloContract
 
-/// The values from which the id of a row without a `request_id` is derived.
+/// The values from which a row's generated id is derived. The id makes it safe to send the row again.
 ///
 /// The id is `import-` (or `history-` with `--history`) plus an ``ImportHash`` of the row in normal form: the name and
-/// the destination as ``Swift/String/normalForm``, the e-mail address in lower case, and dates, times and amounts as
-/// values. A flight id counts exactly, because booking-intake accepts no other spelling of it.
+/// the destination as `normalForm`, the e-mail address in lower case, and dates, times and amounts as values. A flight
+/// id counts exactly, because booking-intake accepts no other spelling of it. The phone number and the language are left
+/// out.
 struct RowIdentity: Sendable {
     /// The number of the id format. Releases up to 1.3 hashed no number.
     private static let version = 2
 
-    /// The row's request, with the registered spelling of its destination if there is one.
-    let request: BookingRequest
+    /// The row's values, with the registered spelling of its destination if there is one.
+    var ticket: Ticket
     let typedDestination: String
+    /// The destination's exact name if other registered destinations have the same normal form, which keeps their
+    /// bookings apart.
+    var namesake: String?
+    /// The date of birth is hashed instead of the age, which would change the id on the next birthday.
     let birthDate: Day?
-    let sale: PastSale?
+    let expiresAt: Timestamp?
     /// The value of `--batch`.
     let batch: String
-    /// The number of earlier rows in the file that have the same normal form.
+    /// The number of earlier rows in the file that are for the same passenger and journey.
     var rank = 0
-    /// The number of those rows that also have the same spelling. Releases up to 1.3 counted only these.
-    var formerRank = 0
 
-    func id(_ hash: ImportHash) -> String { (sale == nil ? "import-" : "history-") + hash.digits }
+    var id: String { id(hash) }
 
-    /// - Parameter namesake: the destination's exact name if other registered destinations have the same normal form,
-    ///   which keeps their bookings apart; otherwise nil.
-    func hash(namesake: String?) -> ImportHash {
+    var hash: ImportHash {
         var hash = hash(
-            batch: Text.nfc(batch), name: request.passengerName.normalForm, destination: request.destination.normalForm,
-            rank: rank)
+            batch: Text.nfc(batch), name: ticket.name?.normalForm, destination: ticket.destination?.normalForm)
         hash.add(Self.version)
         hash.add(namesake)
         return hash
     }
 
-    /// The hash in releases up to 1.3, which depended on the spelling. They hashed the destination as it was registered
-    /// (up to 1.2) or typed (1.3).
-    func formerHash(name: String? = nil, destination: String, rank: Int? = nil) -> ImportHash {
-        hash(batch: batch, name: name ?? request.passengerName, destination: destination, rank: rank ?? formerRank)
+    /// The ids under which an import may have stored the row, also before a namesake was registered.
+    var possibleIDs: [String] {
+        var plain = self
+        plain.namesake = nil
+        return [id] + (namesake == nil ? [] : [plain.id]) + [formerID(destination: typedDestination)]
     }
 
-    /// The former hashes of the row as it was probably typed before a correction: without accents, or in another
-    /// letter case.
-    func guessedFormerHashes() -> [ImportHash] {
-        let ranks = [rank, 0].distinct
-        let destinations = (typedDestination.commonSpellings + request.destination.commonSpellings).distinct
-        return request.passengerName.commonSpellings.flatMap { name in
-            destinations.flatMap { destination in
-                ranks.map { formerHash(name: name, destination: destination, rank: $0) }
+    /// The id in releases up to 1.3, which depended on the spelling. They hashed the destination as it was registered
+    /// (up to 1.2) or typed (1.3).
+    func formerID(destination: String) -> String { id(hash(batch: batch, name: ticket.name, destination: destination)) }
+
+    /// Whether an import with the same `--batch` has generated the id of a request. The id is derived again from the
+    /// stored values, so the answer does not depend on later corrections of the row.
+    func hasSameBatch(as stored: StoredRequest) -> Bool {
+        var identity = self
+        identity.ticket = stored.original ?? stored.ticket
+        if ticket.sale == nil { identity.ticket.sale = nil }
+        let destinations = (identity.ticket.destination ?? "").commonSpellings
+        return [rank, 0].distinct.contains { rank in
+            identity.rank = rank
+            return (identity.possibleIDs + destinations.map(identity.formerID)).contains {
+                ImportHash.isRetry(stored.requestID, of: $0)
             }
         }
     }
 
-    private func hash(batch: String, name: String, destination: String, rank: Int) -> ImportHash {
-        var request = request
-        request.passengerName = name
-        request.destination = destination
-        var hash = request.importHash(batch: batch, birthDate: birthDate)
-        sale?.add(to: &hash)
+    private func id(_ hash: ImportHash) -> String { (ticket.sale == nil ? "import-" : "history-") + hash.digits }
+
+    private func hash(batch: String, name: String?, destination: String?) -> ImportHash {
+        var hash = ImportHash()
+        hash.add(batch)
+        hash.add(name)
+        if let birthDate { hash.add(birthDate.description) } else { hash.add(ticket.age ?? 0) }
+        hash.add(ticket.email?.lowercased())
+        hash.add(destination)
+        hash.add(ticket.pet == true ? 1 : 0)
+        hash.add(ticket.promotion == true ? 1 : 0)
+        hash.add(ticket.flight)
+        hash.add(expiresAt.map { String($0.milliseconds) })
+        if let sale = ticket.sale {
+            let price = sale.price
+            for number in [Int(sale.at.milliseconds), price.baseFare, price.discount, price.tax, price.petTax] {
+                hash.add(number)
+            }
+        }
         hash.add(rank)
         return hash
     }

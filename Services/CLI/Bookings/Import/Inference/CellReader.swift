@@ -53,7 +53,7 @@ struct CellReader {
         case (.passengerName, _) where texts.count > 1:
             return .text(texts.filter { !$0.isEmpty }.joined(separator: " "))
         // A comment from JSON keeps its line breaks.
-        case (.text, _) where layout.table.header.isJSON: return .text(row.cells[column.index].repaired)
+        case (.text, _) where layout.table.header.isJSON: return .text(row.cells[column.index])
         default: return .text(field.kind == .time ? time(text, of: field, column, &problems) : text)
         }
     }

@@ -15,7 +15,7 @@ struct HeaderFit: Comparable {
     init(_ cells: [String], _ rules: ListRules) {
         // Very long cells are not headings. The column index is -1, so that a mapping by position, such as `#3` in
         // `--columns`, does not match every row.
-        let headings = cells.filter { $0.utf8.count <= 200 }.map { Heading($0.repaired.cleaned, at: -1) }
+        let headings = cells.filter { $0.utf8.count <= 200 }.map { Heading($0.cleaned, at: -1) }
         width = headings.count { $0.text.contains(where: \.isLetter) }
         if rules.purpose == .timetable {
             let columns = Set(headings.compactMap { TimetableColumn(heading: $0.text) })

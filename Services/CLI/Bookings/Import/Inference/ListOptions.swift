@@ -2,8 +2,8 @@ import ArgumentParser
 
 /// The options of every command that reads a list: `import`, also with `--history`, and `comment --file`.
 struct ListOptions: ParsableArguments {
-    /// Whether rows that are struck through in a workbook are left out or imported.
-    enum StrikethroughPolicy: String, ExpressibleByArgument, CaseIterable { case skip, keep }
+    /// Whether rows that are struck through or hidden in a workbook are left out or imported.
+    enum RowPolicy: String, ExpressibleByArgument, CaseIterable { case skip, keep }
 
     @Option(help: "csv, jsonl (any JSON) or xlsx; by default it is detected.")
     var format: FileFormat?
@@ -29,14 +29,19 @@ struct ListOptions: ParsableArguments {
             "The zone of times without an offset, such as UTC+1 or Europe/Madrid.", valueName: "zone"))
     var timeZone: String?
     @Option(
-        help: ArgumentHelp("The encoding of a text file, such as CP850; by default it is detected.", valueName: "name"))
+        help: ArgumentHelp(
+            "The encoding of a text file without a byte order mark, such as windows-1252; by default UTF-8.",
+            valueName: "name"))
     var encoding: String?
     @Option(
         name: .customLong("sheet"),
-        help: ArgumentHelp("A workbook's sheet; repeat it for several. By default the first.", valueName: "name"))
+        help: ArgumentHelp("A workbook's sheet; repeat it for several. Needed if several have rows.", valueName: "name")
+    )
     var sheets: [String] = []
     @Option(help: "How to treat struck-through rows; by default they are reported as problems.")
-    var struck: StrikethroughPolicy?
+    var struck: RowPolicy?
+    @Option(help: "How to treat hidden rows, such as filtered rows; by default they stop the import.")
+    var hidden: RowPolicy?
     @Flag(help: "Stop for every column, caption and sheet that is neither known nor named in an option.")
     var strict = false
     @Flag(help: "Run non-interactively, without a preview or questions.")
@@ -51,7 +56,7 @@ struct ListOptions: ParsableArguments {
 
     /// Whether any of these options other than `--yes` is given.
     var isUsed: Bool {
-        let values: [Any?] = [format, dates, timeZone, encoding, struck, report]
+        let values: [Any?] = [format, dates, timeZone, encoding, struck, hidden, report]
         return values.contains { $0 != nil } || !(columns + defaults + statuses + sheets).isEmpty || strict || dryRun
     }
 }

@@ -2,7 +2,7 @@
 struct ListProfile: Sendable {
     private(set) var tables: [TableProfile] = []
     private(set) var skippedSheets: [SkippedSheet] = []
-    /// Notes on what the reader has guessed, such as the encoding.
+    /// Notes on what the reader has guessed, such as the keys that hold the rows.
     private(set) var notes: [String] = []
     /// False if only the start of a long or slow pipe was profiled. ``ListReader`` then checks the remaining rows as
     /// they arrive.

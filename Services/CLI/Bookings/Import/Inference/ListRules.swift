@@ -5,13 +5,13 @@ import CarameloTime
 struct ListRules: Sendable {
     enum Purpose { case requests, groups, history, comments, timetable }
 
-    let purpose: Purpose
+    private(set) var purpose: Purpose
     private(set) var options: ListOptions
     /// The value of `--amounts`, which requires `--history`.
     var scale: AmountScale?
     /// The value of `--out-of`, which applies to comments.
     var maxRating: Int?
-    /// Whether to import rows that an earlier report marks as duplicates.
+    /// The value of `--doubles`.
     var allowsDuplicates = false
     /// The values of `--set`, which apply to rows without a value.
     private(set) var defaults = ImportValues()
@@ -92,9 +92,10 @@ struct ListRules: Sendable {
             zone = LocalClock(typed: value)
             if zone == nil { throw ValidationError("--time-zone must be \(LocalClock.examples), not \(value.shown).") }
         case .dates: options.dates = ImportDate.Order(rawValue: value)
-        case .encoding: options.encoding = value
+        case .groups: purpose = .groups
         case .sheet: options.sheets.append(value)
-        case .struck: options.struck = ListOptions.StrikethroughPolicy(rawValue: value)
+        case .struck: options.struck = ListOptions.RowPolicy(rawValue: value)
+        case .hidden: options.hidden = ListOptions.RowPolicy(rawValue: value)
         case .amounts: scale = AmountScale(rawValue: value)
         case .outOf:
             maxRating = Int(value).flatMap { (2...100).contains($0) ? $0 : nil }

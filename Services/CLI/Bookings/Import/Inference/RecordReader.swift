@@ -104,6 +104,7 @@ struct RecordReader {
     private mutating func objections(to row: TableRow) -> [ImportRecord.Disposition] {
         var dispositions = filterColumns.compactMap { disposition(of: $0, row[$0.index]) }
         if let caption { dispositions.append(.leftOut("the row is below \(caption.shown)")) }
+        if row.isHidden, rules.options.hidden == .skip { dispositions.append(.leftOut("the row is hidden")) }
         if layout.isReport, let disposition = dispositionFromReport(row) { dispositions.append(disposition) }
         guard !row.formats.isEmpty, rules.options.struck != .keep else { return dispositions }
         let used = layout.columns.filter { $0.role != nil && $0.role != .ignored && $0.role?.field?.isContact != true }
@@ -145,10 +146,8 @@ struct RecordReader {
     private func dispositionFromReport(_ row: TableRow) -> ImportRecord.Disposition? {
         func cell(_ name: String) -> String { header.names.firstIndex(of: name).map { row[$0] } ?? "" }
         if cell("what_to_do") == ImportAdvice.decide { return .problem(cell("reason")) }
-        let outcome = cell("outcome")
-        let isHeldBackDuplicate = outcome == ImportReportFile.duplicate && !rules.allowsDuplicates
-        let isLeftOut = outcome == ImportReportFile.leftOut || isHeldBackDuplicate
-        return isLeftOut ? .leftOut("'outcome' is \(outcome.shown)") : nil
+        return cell("outcome") == ImportReportFile.leftOut
+            ? .leftOut("'outcome' is \(ImportReportFile.leftOut.shown)") : nil
     }
 }
 

@@ -46,7 +46,7 @@ struct ColumnProfile: Sendable {
         } else if hasRoom(for: value) {
             values.append(value)
             counts[value] = 1
-            if repaired == nil, row.cells[column].repaired != row.cells[column] { repaired = value }
+            if repaired == nil, row.repairedColumns.contains(column) { repaired = value }
         }
     }
 
@@ -96,6 +96,7 @@ struct TableProfile: Sendable {
     private(set) var captions: [Caption] = []
     /// The first rows.
     private(set) var samples: [TableRow] = []
+    private(set) var hiddenRows = 0
     /// Whether the next row belongs to the last entry of ``captions``.
     private var isBelowCaption = false
 
@@ -132,6 +133,7 @@ struct TableProfile: Sendable {
 
     private mutating func add(_ row: TableRow) {
         if samples.count < Self.maxSamples { samples.append(row) }
+        if row.isHidden { hiddenRows += 1 }
         if isBelowCaption { captions[captions.count - 1].rowsBelow += 1 }
         while profiles.count < row.cells.count { profiles.append(ColumnProfile()) }
         for column in row.cells.indices { profiles[column].add(row, column) }

@@ -10,7 +10,7 @@ extension InferredList {
     }
 
     private func sheetQuestion(hasTable: Bool) -> Question? {
-        let lists = profile.skippedSheets.filter { $0.isList || rules.options.strict || layouts.isEmpty }
+        let lists = profile.skippedSheets.filter { $0.hasPassengers || rules.options.strict || layouts.isEmpty }
         guard rules.options.sheets.isEmpty, !lists.isEmpty else { return nil }
         let first = layouts.compactMap(\.table.header.sheet)
         var all = Choice("read all these sheets")
@@ -18,9 +18,7 @@ extension InferredList {
         let single = (first + lists.map(\.name)).map { Choice("read only \($0.shown)", Setting(.sheet, $0)) }
         let names = lists.map { "\($0.name.shown) (\($0.rows.counted("row")))" }.joined(separator: ", ")
         return Question(
-            "only the first sheet is read, but the workbook also has \(names)",
-            (all.settings.count > 1 ? [all] : []) + single,
-            isBlocking: rules.options.strict || !hasTable)
+            "besides its first sheet, the workbook has \(names)", (all.settings.count > 1 ? [all] : []) + single)
     }
 
     /// Notes on what was guessed, and on the titles and sheets that are skipped.
@@ -49,7 +47,7 @@ extension Layout {
         if !has(.requestID), let number = unused.first(where: { $0.heading.isBookingNumber && $0.profile.filled > 0 }) {
             let option = setting(number, .field(.requestID)).shellArguments
             notes.append(
-                "if \(number.heading.shown) is the booking's own number, \(option) lets later imports recognize corrected rows"
+                "if \(number.heading.shown) is the booking's own number, \(option) keeps it as the request_id"
             )
         }
         return notes

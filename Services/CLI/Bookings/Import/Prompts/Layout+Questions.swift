@@ -100,15 +100,17 @@ extension Layout {
             choices + [Choice("continue without first names", setting(first, role))])
     }
 
-    /// Stops the import of a group report without `--groups`, which would book the members of each group separately.
+    /// Asks about a column of groups without `--groups`. Ignoring it could book a child without her parents.
     private var groupQuestion: Question? {
-        let column = columns.first {
-            $0.isUnassigned && $0.heading.text == ImportField.groupID.name && $0.profile.filled > 0
+        let column = columns.first { column in
+            column.isUnassigned && column.profile.filled > 0
+                && (column.heading.exactRole ?? column.heading.statedRole)?.field == .groupID
         }
-        guard isReport, let column else { return nil }
+        guard rules.purpose == .requests, let column else { return nil }
+        let together = Choice("book each group as a whole or not at all", Setting(.groups, ""))
+        let separately = Choice("book each row by itself", setting(column, .ignored))
         return Question(
-            "the file is the report of a group import: add --groups to book each group as a whole",
-            choices(for: column, []))
+            "\(column.heading.shown) (\(column.profile.examples())) seems to name groups", [together, separately])
     }
 
     /// The choices for a column: one for each of the given roles, and one to ignore the column.

@@ -4,7 +4,8 @@ import CarameloContract
 /// which reports the affected rows as problems instead.
 extension Layout {
     var rowQuestions: [Question] {
-        columns.flatMap(statusQuestions) + captionQuestions + [struckQuestion, orderQuestion].compactMap(\.self)
+        columns.flatMap(statusQuestions) + captionQuestions
+            + [struckQuestion, hiddenQuestion, orderQuestion].compactMap(\.self)
     }
 
     private func statusQuestions(_ column: Column) -> [Question] {
@@ -54,6 +55,16 @@ extension Layout {
         ]
         let text = "\(column.heading.shown) is struck through in \(column.profile.strikethroughCount.counted("row"))"
         return Question(text, choices, isBlocking: false)
+    }
+
+    private var hiddenQuestion: Question? {
+        guard rules.options.hidden == nil, table.hiddenRows > 0 else { return nil }
+        let choices = [
+            Choice("import such rows", Setting(.hidden, "keep")), Choice("leave them out", Setting(.hidden, "skip")),
+        ]
+        let sheet = table.header.sheet?.shown ?? ""
+        return Question(
+            "the sheet \(sheet) has \(table.hiddenRows.counted("hidden row")), for example from a filter", choices)
     }
 
     private var orderQuestion: Question? {

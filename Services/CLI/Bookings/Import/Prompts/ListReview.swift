@@ -48,13 +48,9 @@ struct ListReview {
         var profile: ListProfile?
         var isShown = !dialogue.settings.isEmpty
         while true {
-            do {
-                if profile == nil { profile = try await ListProfile(file, rules, readsWholePipe: true) }
-            } catch {
-                guard let question = error.questions.first else { throw error }
-                try dialogue.ask(question, &rules)
-            }
-            guard let list = profile.map({ InferredList($0, rules) }) else { continue }
+            let current = if let profile { profile } else { try await ListProfile(file, rules, readsWholePipe: true) }
+            profile = current
+            let list = InferredList(current, rules)
             guard let question = await questions(about: list).first else { return list }
             if question.choices.isEmpty { throw ImportFailure(question) }
             if !isShown { ListPreview.show(list, named: file.name) }

@@ -3,7 +3,7 @@ import CarameloCommandLine
 /// A command-line option with its value. Each answer to a question is expressed as such options.
 struct Setting: Equatable, Sendable {
     enum Option: String, Sendable {
-        case columns, set, status, dates, encoding, sheet, struck, amounts
+        case columns, set, status, dates, groups, sheet, struck, hidden, amounts
         case timeZone = "time-zone"
         case outOf = "out-of"
     }
@@ -26,8 +26,9 @@ struct Setting: Equatable, Sendable {
 
     /// The option and its value, quoted for a shell.
     var shellArguments: String {
+        if option == .groups { return "--groups" }
         // A value that begins with a dash would be taken for an option.
-        "--\(option.rawValue)\(value.first == "-" ? "=" : " ")\(value.shellWord)"
+        return "--\(option.rawValue)\(value.first == "-" ? "=" : " ")\(value.shellWord)"
     }
 }
 

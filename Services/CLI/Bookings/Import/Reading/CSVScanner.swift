@@ -75,11 +75,7 @@ struct CSVScanner {
     }
 
     private mutating func endCell(_ end: UInt8, _ rows: inout [TableRow]) {
-        guard let text = String(validating: cell, as: UTF8.self) else {
-            let shown = String(decoding: cell, as: UTF8.self).shown
-            return refuse("a value has a different encoding from the rest of the file: \(shown)", &rows)
-        }
-        cells.append(text)
+        cells.append(String(decoding: cell, as: UTF8.self))
         cell = []
         state = .start
         guard end == Self.newline else { return }

@@ -37,8 +37,7 @@ struct JSONRows: TextFormat {
             if let rows = table.rows(wrappedIn: object, text) { return rows }
             return text.bytes.count > Contract.maximumBodySize ? tooLong() : [table.row(object, line: text.line)]
         } catch {
-            let isOther = error.reason == .notUTF8
-            return problem(isOther ? "a value has a different encoding from the rest of the file" : error.detail)
+            return problem(error.detail)
         }
     }
 

@@ -1,3 +1,14 @@
+extension TableRow {
+    /// Restores the cells that a program has garbled by reading UTF-8 as Windows-1252.
+    mutating func repairGarbledText() {
+        for column in cells.indices where cells[column].mayBeGarbled {
+            let text = cells[column].repaired
+            if text != cells[column] { repairedColumns.append(column) }
+            cells[column] = text
+        }
+    }
+}
+
 extension String {
     /// The characters of Windows-1252 from 0x80 to 0x9F. Every other byte equals its Unicode code point.
     private static let windowsCharacters = Array(
@@ -20,7 +31,7 @@ extension String {
 
     /// Whether the text contains Â, Ã, Ä, Å or â. Garbled Latin letters and punctuation begin with one of these
     /// characters.
-    private var mayBeGarbled: Bool {
+    fileprivate var mayBeGarbled: Bool {
         var last: UInt8 = 0
         for byte in utf8 {
             if last == 0xC3, (byte >= 0x82 && byte <= 0x85) || byte == 0xA2 { return true }

@@ -25,10 +25,10 @@ extension ImportFile {
         if start.starts(with: "PK\u{3}\u{4}".utf8) || rules.options.format == .xlsx {
             return try WorkbookRows(path: workbookPath(), rules)
         }
-        let decoder = try ImportDecoder(encoding: rules.options.encoding)
-        var first = decoder
+        var first = try ImportDecoder(start: start, encoding: rules.options.encoding)
         let text = try first.decode(start, isLast: false)
         let isJSON = if let format = rules.options.format { format == .jsonl } else { try isJSON(text) }
+        let decoder = try ImportDecoder(start: start, encoding: rules.options.encoding)
         return TextRows(self, decoder, isJSON ? JSONRows(rules, start: text) : CSVRows(rules))
     }
 

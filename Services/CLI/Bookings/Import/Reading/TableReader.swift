@@ -38,7 +38,8 @@ struct TableReader {
 
     /// Returns the next batch of rows, which may be empty; nil at the end of the file.
     mutating func next() async throws(ImportFailure) -> TableRows? {
-        while let found = try await source.next() {
+        while var found = try await source.next() {
+            for index in found.rows.indices { found.rows[index].repairGarbledText() }
             if let names = found.names {
                 let header = TableHeader(sheet: nil, row: nil, names: names)
                 return TableRows(header: header, rows: found.rows, isLast: found.isLast)
@@ -69,7 +70,7 @@ struct TableReader {
         }
         let row = start[index]
         header = TableHeader(
-            sheet: sheet, row: row, names: row.cells.map(\.repaired.cleaned), titles: Array(start[..<index]))
+            sheet: sheet, row: row, names: row.cells.map(\.cleaned), titles: Array(start[..<index]))
         start.removeFirst(index + 1)
     }
 }

@@ -12,6 +12,10 @@ struct TableRow: Sendable, Equatable {
     var problem: String?
     /// The formats of a workbook's cells, by column. Plain cells have none.
     var formats: [Int: Workbook.Format] = [:]
+    /// Whether a workbook hides the row, for example by a filter.
+    var isHidden = false
+    /// The columns whose text ``TableReader`` has repaired.
+    var repairedColumns: [Int] = []
     /// The types of the JSON values that are not strings, by column.
     var literals: [Int: Literal] = [:]
 
@@ -21,7 +25,7 @@ struct TableRow: Sendable, Equatable {
     /// The cleaned text of a cell; empty for a placeholder such as `N/A`.
     subscript(column: Int) -> String {
         guard column < cells.count else { return "" }
-        let text = cells[column].repaired.cleaned
+        let text = cells[column].cleaned
         return text.isPlaceholder ? "" : text
     }
 
@@ -34,7 +38,7 @@ struct TableRow: Sendable, Equatable {
     }
 
     /// The cells that are not empty, for messages.
-    var text: String { cells.map(\.repaired.cleaned).filter { !$0.isEmpty }.joined(separator: " ") }
+    var text: String { cells.map(\.cleaned).filter { !$0.isEmpty }.joined(separator: " ") }
 
     /// The column of the only non-empty cell, as in a title; nil if the row has none or several.
     var loneColumn: Int? {

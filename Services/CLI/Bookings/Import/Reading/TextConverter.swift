@@ -1,6 +1,6 @@
 import Glibc
 
-/// Converts text from another encoding to UTF-8, using glibc's iconv.
+/// Converts text from an encoding to UTF-8, using glibc's iconv.
 final class TextConverter {
     private let handle: iconv_t
 
@@ -11,32 +11,24 @@ final class TextConverter {
 
     deinit { iconv_close(handle) }
 
-    /// - Returns: the converted text, and the number of trailing input bytes that belong to an incomplete character. An
-    ///   invalid input byte becomes 0xFF, which is not valid UTF-8, so that its row is refused later.
-    func convert(_ bytes: ArraySlice<UInt8>, isLast: Bool) -> (utf8: [UInt8], left: Int) {
-        var result = [UInt8]()
-        var input = Array(bytes)
+    /// Converts the bytes up to the first invalid or incomplete character.
+    /// - Returns: the converted text, the number of bytes that are left, and whether those begin with an invalid
+    ///   character.
+    func convert(_ bytes: [UInt8]) -> (utf8: [UInt8], left: Int, isInvalid: Bool) {
+        if bytes.isEmpty { return ([], 0, false) }
+        var input = bytes
         var left = input.count
-        while left > 0 {
-            var status = 0
-            let start = input.count - left
-            // One byte becomes at most three, as the euro sign (0x80) does.
-            let part = [UInt8](unsafeUninitializedCapacity: left * 3 + 16) { output, initialized in
-                input.withUnsafeMutableBytes { source in
-                    var from = source.baseAddress?.advanced(by: start).assumingMemoryBound(to: CChar.self)
-                    var to = UnsafeMutableRawPointer(output.baseAddress)?.assumingMemoryBound(to: CChar.self)
-                    var room = output.count
-                    status = iconv(handle, &from, &left, &to, &room) == -1 ? Int(errno) : 0
-                    initialized = output.count - room
-                }
+        var isInvalid = false
+        // One byte becomes at most three, as the euro sign (0x80) does.
+        let utf8 = [UInt8](unsafeUninitializedCapacity: left * 3 + 16) { output, initialized in
+            input.withUnsafeMutableBytes { source in
+                var from = source.baseAddress?.assumingMemoryBound(to: CChar.self)
+                var to = UnsafeMutableRawPointer(output.baseAddress)?.assumingMemoryBound(to: CChar.self)
+                var room = output.count
+                isInvalid = iconv(handle, &from, &left, &to, &room) == -1 && errno != EINVAL
+                initialized = output.count - room
             }
-            result += part
-            let endsInsideCharacter = status == Int(EINVAL) && !isLast
-            if status == 0 || endsInsideCharacter { break }
-            // Skip the byte that can't be converted.
-            result.append(0xFF)
-            left -= 1
         }
-        return (result, left)
+        return (utf8, left, isInvalid)
     }
 }

@@ -17,7 +17,7 @@ final class TextRows: RowSource {
     private var format: any TextFormat
     private var isAtEnd = false
 
-    var notes: [String] { decoder.notes + format.notes }
+    var notes: [String] { format.notes }
     var fractionRead: Double? { file.fractionRead }
     var separator: UInt8 { format.separator }
 

@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloWorkbook
 
 /// A sheet of the workbook that is not imported. It is reported, in case the user has overlooked it.
@@ -9,6 +10,8 @@ struct SkippedSheet: Sendable, Equatable {
     let isList: Bool
     /// See ``HeaderFit/hasExportedNames``.
     var hasExportedNames = false
+    /// Whether the sheet is a list, or is visible and has rows that look like the continuation of one.
+    var hasPassengers = false
 
     var sentence: String { "the sheet \(name.shown) with \(rows.counted("row")) is left out" }
 }
@@ -20,7 +23,7 @@ final class WorkbookRows: RowSource {
     private let chosen: [String]
     /// The index of the open sheet in ``chosen``.
     private var current = 0
-    private(set) var notes: [String] = []
+    let notes: [String] = []
 
     /// Spreadsheets in locales with a decimal comma don't split at commas.
     let separator = UInt8(ascii: ";")
@@ -42,10 +45,7 @@ final class WorkbookRows: RowSource {
             if workbook.sheet != sheet { try workbook.open(sheet) }
             return try workbook.next()
         }
-        if rows.isEmpty {
-            current += 1
-            if workbook.hiddenRows > 0 { notes.append("hidden rows are read too: there are \(workbook.hiddenRows)") }
-        }
+        if rows.isEmpty { current += 1 }
         return SheetRows(sheet: sheet, rows: rows.map(TableRow.init), isLast: rows.isEmpty)
     }
 
@@ -70,10 +70,14 @@ final class WorkbookRows: RowSource {
         }
         let fits = start.map { HeaderFit($0.cells, rules) }
         let header = fits.firstIndex(where: \.isPlausible)
+        let isVisible = workbook.visibleSheets.contains(name)
+        let hasRowWithAddress = start.contains { row in
+            row.cells.count { !$0.isEmpty } >= 3 && row.cells.contains(where: AddressSyntax.isComplete)
+        }
         return SkippedSheet(
-            name: name, rows: count - (header.map { $0 + 1 } ?? 0),
-            isList: header != nil && workbook.visibleSheets.contains(name),
-            hasExportedNames: fits.contains(where: \.hasExportedNames))
+            name: name, rows: count - (header.map { $0 + 1 } ?? 0), isList: isVisible && header != nil,
+            hasExportedNames: fits.contains(where: \.hasExportedNames),
+            hasPassengers: isVisible && (header != nil || hasRowWithAddress))
     }
 
     private static func mappingErrors<Value>(_ body: () throws(WorkbookError) -> Value) throws(ImportFailure) -> Value {
@@ -82,5 +86,7 @@ final class WorkbookRows: RowSource {
 }
 
 extension TableRow {
-    fileprivate init(_ row: Workbook.Row) { self.init(line: row.number, cells: row.cells, formats: row.formats) }
+    fileprivate init(_ row: Workbook.Row) {
+        self.init(line: row.number, cells: row.cells, formats: row.formats, isHidden: row.isHidden)
+    }
 }

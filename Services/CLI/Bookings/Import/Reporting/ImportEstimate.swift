@@ -22,7 +22,7 @@ struct ImportEstimate {
     init(_ list: InferredList) async { await state.begin(list) }
 
     mutating func add(_ items: [ImportItem]) async {
-        let rows = await state.take(items)
+        let rows = await state.take(items).filter { $0.pendingSince == nil }
         await state.valid(rows)
         for row in rows where row.pastSale == nil {
             let request = row.request
@@ -42,6 +42,7 @@ struct ImportEstimate {
         let sum = trips.isEmpty ? Installation.amount(tally.validSum) : await quotedSum(client, timeout: timeout)
         let start = "\(tally.rows.counted("row")) read, \(NumberFormat.count(tally.valid)) to send"
         output.line(output.styled(start + (tally.valid > 0 ? ": \(sum)" : ""), .bold))
+        if let earlier = tally.earlier { output.line("· \(NumberFormat.count(earlier.count)) already booked") }
         let held = tally.problems + tally.duplicates + tally.repeated
         if held > 0 { output.line("· \(NumberFormat.count(held)) not sent") }
         for sentence in tally.skippedContent.summaryLines { output.line("· " + sentence) }

@@ -10,8 +10,8 @@ struct ImportReport: Sendable {
         /// Set only if several sheets are read.
         var sheet: String?
         var requestID: String?
-        /// An outcome (`confirmed`, `rejected`, `cancelled`, `no_outcome`), `refused` for a reused id, or why the row
-        /// was not sent (`problem`, `repeated`, `double`, `left_out`). Options add `recorded` (`--history`), `sent`
+        /// An outcome (`confirmed`, `rejected`, `cancelled`, `no_outcome`), `refused` for a reused id, `changed`, or
+        /// why the row was not sent (`problem`, `repeated`, `double`, `left_out`). Options add `recorded` (`--history`), `sent`
         /// (`--no-wait`), `valid` (`--dry-run`) and `skipped` (`--rejected`).
         var status: String
         var reason: String?
@@ -20,6 +20,7 @@ struct ImportReport: Sendable {
         var totalPrice: Int?
         var currency: String?
         var bookedBefore: Bool?
+        var bookedAt: Timestamp?
         var ignored: [String]?
 
         init(_ location: RowLocation, _ requestID: String?, _ status: String, problem: String? = nil) {
@@ -38,6 +39,7 @@ struct ImportReport: Sendable {
             case totalPrice = "total_price"
             case currency
             case bookedBefore = "booked_before"
+            case bookedAt = "booked_at"
         }
     }
 
@@ -46,6 +48,9 @@ struct ImportReport: Sendable {
     private var refusals = RowList()
     private var duplicates = RowList()
     private var unanswered = RowList()
+    private var changed = RowList()
+    private var stillBooked = RowList()
+    private var skipped = RowList()
     private var newborns = RowList()
     private var ignoredValues = RowList()
     /// The file that `--report` names.
@@ -59,9 +64,11 @@ struct ImportReport: Sendable {
 
     /// Reports a row that has no outcome.
     mutating func add(
-        _ row: ImportRow, _ status: String, _ problem: String? = nil, advice: String = "", isRejected: Bool = false
+        _ row: ImportRow, _ status: String, _ problem: String? = nil, advice: String = "", isRejected: Bool = false,
+        booking: StoredRequest? = nil
     ) {
         var printed = Row(row.location, row.request.requestID, status, problem: problem)
+        printed.bookingNumber = booking?.number
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
         print(printed)
         file?.add(row, status, problem ?? "", advice, isRejected: isRejected)
@@ -75,9 +82,33 @@ struct ImportReport: Sendable {
         file?.add(record.location, status, reason, advice, record.values)
     }
 
-    mutating func addDuplicate(_ row: ImportRow, _ reason: String) {
+    mutating func addDuplicate(_ row: ImportRow, _ reason: String, of booking: StoredRequest?) {
         duplicates.add(row.location, "\(row.request.passengerName.shown) is \(reason)")
-        add(row, ImportReportFile.duplicate, reason, advice: ImportAdvice.duplicate)
+        add(row, ImportReportFile.duplicate, reason, advice: ImportAdvice.duplicate, booking: booking)
+    }
+
+    /// Reports a row whose booking has been changed in these fields.
+    mutating func addChanged(_ row: ImportRow, _ booking: StoredRequest, in fields: [String]) {
+        let flight = fields.contains("flight") ? booking.ticket.flight.map { ", and is on flight \($0.shown)" } : nil
+        let reason = "\(booking.shown) now differs in \(fields.inWords)\(flight ?? "")"
+        changed.add(row.location, reason)
+        add(row, "changed", reason, advice: ImportAdvice.changed, booking: booking)
+    }
+
+    /// Reports a row that is left out, although its passenger has a booking.
+    mutating func addStillBooked(_ record: ImportRecord, _ booking: StoredRequest) {
+        let state = booking.ticket.flight == nil ? "is still \(booking.status.rawValue)" : "still has its seat"
+        let reason = "\(record.disposition.reportEntry?.reason ?? ""), but \(booking.shown) \(state)"
+        stillBooked.add(record.location, reason)
+        var printed = Row(record.location, booking.requestID, ImportReportFile.leftOut, problem: reason)
+        printed.bookingNumber = booking.number
+        print(printed)
+        file?.add(record.location, ImportReportFile.leftOut, reason, ImportAdvice.stillBooked, record.values)
+    }
+
+    mutating func addSkipped(_ row: ImportRow, _ reason: ImportTally.Skipped) {
+        if reason != .booked { skipped.add(row.location, reason.sentence) }
+        add(row, "skipped", reason.sentence)
     }
 
     mutating func addUnanswered(_ row: ImportRow) {
@@ -91,9 +122,9 @@ struct ImportReport: Sendable {
         ignoredValues.add(row.location, row.ignored.joined(separator: ", "))
     }
 
-    /// Reports a row whose id is already used by a different request. `outcome` belongs to that request.
-    mutating func addReused(_ row: ImportRow, _ outcome: BookingOutcome) {
-        let isRejected = outcome.status == .rejected
+    /// Reports a row whose id is already used by a different request.
+    /// - Parameter isRejected: whether that request was rejected.
+    mutating func addReused(_ row: ImportRow, isRejected: Bool) {
         let advice =
             isRejected ? "the other request was rejected: --rejected requests this row" : ImportAdvice.anotherID
         refusals.add(
@@ -106,12 +137,7 @@ struct ImportReport: Sendable {
     }
 
     /// Reports a past sale or a member of a group that the services have refused.
-    /// - Parameter cause: a more specific explanation, which replaces the reason in the reply.
-    mutating func addRefused(_ row: ImportRow, _ reply: CommandReply, because cause: String? = nil) {
-        if let cause {
-            refusals.add(row.location, cause)
-            return add(row, "refused", cause, advice: "import the new rows of the group without the others")
-        }
+    mutating func addRefused(_ row: ImportRow, _ reply: CommandReply) {
         let isReused = reply.code == .requestIDReused
         let problems = (reply.problems ?? []).map { "\($0.field) \($0.problem)" }.joined(separator: "; ")
         let reason =
@@ -122,30 +148,31 @@ struct ImportReport: Sendable {
         add(row, "refused", reason, advice: isReused ? ImportAdvice.anotherID : ImportAdvice.correct)
     }
 
-    /// - Parameter isBefore: whether the request was decided before this import started.
-    mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
-        var printed = Row(row.location, outcome.requestID, outcome.status.rawValue)
-        printed.reason = outcome.reason?.rawValue
-        printed.problem = outcome.problems.map { Self.sentence($0, row.request) }
+    /// Reports the outcome of a row.
+    /// - Parameter bookedAt: the time of the request, if an earlier run has sent it.
+    mutating func add(_ row: ImportRow, _ booking: StoredRequest, as status: String, bookedAt: Timestamp?) {
+        var printed = Row(row.location, booking.requestID, status)
+        printed.reason = booking.reason?.rawValue
+        printed.problem = booking.problems.map { Self.sentence($0, row.request) }
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
-        printed.bookingNumber = outcome.bookingNumber
-        printed.totalPrice = outcome.totalPrice
-        printed.currency = outcome.currency
-        printed.bookedBefore = isBefore
+        printed.bookingNumber = booking.number
+        printed.totalPrice = booking.ticket.sale?.price.total
+        printed.currency = booking.currency
+        printed.bookedBefore = bookedAt != nil
+        printed.bookedAt = bookedAt
         print(printed)
-        // The outcome may belong to a retry of the row.
-        let booked = row.renamed(outcome.requestID)
-        switch outcome.status {
-        case .confirmed: file?.add(booked, "confirmed")
+        switch booking.status {
+        case .confirmed, .pending: file?.add(row, status)
         case .rejected:
-            let code = outcome.reason ?? "rejected"
+            let code = booking.reason ?? "rejected"
             let reason = printed.problem ?? Self.sentence(code, row.request)
             refusals.add(row.location, reason)
-            let advice = ImportAdvice.rejected(code, problems: outcome.problems ?? [])
-            file?.add(booked, "rejected", reason, advice, isRejected: true)
+            file?.add(
+                row, status, reason, ImportAdvice.rejected(code, problems: booking.problems ?? []), isRejected: true)
         case .cancelled:
-            refusals.add(row.location, "the booking has since been cancelled")
-            file?.add(booked, "cancelled", "the booking has since been cancelled")
+            let reason = "\(booking.shown) has been cancelled"
+            refusals.add(row.location, reason)
+            file?.add(row, status, reason, ImportAdvice.cancelled)
         }
     }
 
@@ -165,6 +192,9 @@ struct ImportReport: Sendable {
     func show(to output: Output) {
         problems.show("Not sent:", to: output)
         duplicates.show("Not sent, because they may be duplicates:", to: output)
+        changed.show("Not sent, because their bookings have been changed:", to: output)
+        stillBooked.show("Left out, but still booked:", to: output)
+        skipped.show("Not requested again:", to: output)
         refusals.show("Refused:", to: output)
         unanswered.show("No outcome yet:", to: output)
         ignoredValues.show("Unusable values, which are ignored:", to: output)

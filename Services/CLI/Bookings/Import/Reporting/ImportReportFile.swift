@@ -12,7 +12,7 @@ import Glibc
 struct ImportReportFile: Sendable {
     /// The columns that precede the request's fields. An import does not map them to fields.
     static let columns = ["line", "outcome", "reason", "what_to_do"]
-    /// The outcome of possible duplicates. Importing the report skips them again, unless `--doubles` is given.
+    /// The outcome of possible duplicates.
     static let duplicate = "double"
     /// The outcome of rows and other lines that are left out. Importing the report leaves them out again.
     static let leftOut = "left_out"
@@ -66,8 +66,9 @@ struct ImportReportFile: Sendable {
         values[.email] = .text(request.email)
         values[.destination] = .text(request.destination)
         let id = isRejected ? ImportHash.retryID(after: request.requestID) : request.requestID
-        // A row of a dry run gets no generated id, because the user may still edit the row, which changes the id.
-        values[.requestID] = .text(outcome == "valid" && !row.hasOwnID ? "" : id)
+        // A row that was not sent gets no generated id, because the user may still edit the row, which changes the id.
+        let isUnsent = ["valid", Self.duplicate].contains(outcome)
+        values[.requestID] = .text(isUnsent && row.fileID == nil ? "" : id)
         values[.hasPet] = .flag(request.hasPet)
         values[.hasPromotion] = .flag(request.hasPromotion)
         values[.flightID] = request.flightID.map { .text($0) }

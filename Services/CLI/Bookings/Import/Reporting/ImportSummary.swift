@@ -35,26 +35,33 @@ struct ImportSummary {
             let advice = ImportAdvice.rejected(.init(rawValue: reason))
             line("✘", .red, count, "rejected: \(BookingOutcome.Reason(rawValue: reason).sentence); \(advice)")
         }
-        line("✘", .yellow, tally.cancelled, "booked earlier, but since cancelled")
+        line("✘", .yellow, tally.cancelled, "booked earlier, but since cancelled; \(ImportAdvice.cancelled)")
+        line("✘", .yellow, tally.changed, "booked earlier, but since changed; \(ImportAdvice.changed)")
+        line("✘", .yellow, tally.stillBooked, "left out, but still booked; \(ImportAdvice.stillBooked)")
         line("✘", .red, tally.reused, "refused: another request has used their request_id")
         line("✘", .red, tally.problems, "not sent: they have problems; correct them and import the file again")
         line("·", .dim, tally.repeated, "not sent: each repeats an earlier line, including its id")
         line(
             "?", .yellow, tally.duplicates,
-            "not sent: equal to other rows or similar to earlier bookings; --doubles books them as well")
+            "not sent: the passengers may be booked already; if they are other people, --doubles books them")
         line("?", .yellow, tally.unanswered, "without an outcome yet: import the same file again to see the outcomes")
         for reason in ImportTally.Skipped.allCases {
             line("·", .dim, tally.skipped[reason] ?? 0, "not requested again: \(reason.sentence)")
         }
         for sentence in tally.skippedContent.summaryLines { output.line(output.styled("· ", .dim) + sentence) }
-        line("·", .dim, tally.before, "of these rows already had an outcome: nothing is booked twice")
+        if let (count, period) = tally.earlier {
+            line(
+                "·", .yellow, count,
+                "\(count == 1 ? "row was" : "rows were") not sent again: booked \(Self.shown(period))")
+            output.line(
+                "  To book such rows as new, add --batch NAME, and --doubles for second seats on a flight. Rows with a request_id need new ids."
+            )
+        }
         let unknown = tally.newborns > 0 ? ", \(NumberFormat.count(tally.newborns)) of them aged 0" : ""
         line(
             "·", .dim, tally.infants,
             "\(tally.infants == 1 ? "passenger is" : "passengers are") younger than 12\(unknown)")
-        if isWaiting, end != .complete {
-            line("?", .yellow, tally.sent - tally.decided - tally.unanswered, "sent and still pending")
-        }
+        line("?", .yellow, tally.pending, "sent and still pending")
         if tally.rejections > 0 {
             output.line("To request only the rejected rows again, remove the cause and add --rejected to the command.")
         }
@@ -66,6 +73,11 @@ struct ImportSummary {
         }
     }
 
+    private static func shown(_ period: ClosedRange<Timestamp>) -> String {
+        let (first, last) = ("\(period.lowerBound.local)", "\(period.upperBound.local)")
+        return first == last ? "on \(first)" : "between \(first) and \(last)"
+    }
+
     /// The last line of `--json`.
     var json: [UInt8] { JSON.encode(["summary": self]) }
 }
@@ -73,10 +85,12 @@ struct ImportSummary {
 extension ImportSummary: Encodable {
     private enum CodingKeys: String, CodingKey {
         case end, rows, sent, confirmed, recorded, currency, rejected, cancelled, problems, repeated, doubles, skipped,
-            infants
+            infants, changed
         case collected = "total_collected"
         case reused = "request_id_reused"
         case before = "booked_before"
+        case lastBookedBefore = "last_booked_before"
+        case stillBooked = "still_booked"
         case unanswered = "no_outcome"
         case leftOut = "left_out"
         case otherLines = "other_lines"
@@ -91,13 +105,14 @@ extension ImportSummary: Encodable {
             (.recorded, tally.recorded), (.collected, tally.collected),
             (.cancelled, tally.cancelled), (.reused, tally.reused), (.before, tally.before),
             (.problems, tally.problems), (.repeated, tally.repeated), (.doubles, tally.duplicates),
-            (.unanswered, tally.unanswered),
+            (.unanswered, tally.unanswered), (.changed, tally.changed), (.stillBooked, tally.stillBooked),
             (.skipped, tally.skipped.values.reduce(0, +)), (.infants, tally.infants),
             (.leftOut, tally.skippedContent.leftOutRows), (.otherLines, tally.skippedContent.otherLines),
             (.otherSheets, tally.skippedContent.sheets.count),
         ]
         for (key, count) in counts { try container.encode(count, forKey: key) }
         try container.encode(tally.currency.code, forKey: .currency)
+        try container.encodeIfPresent(tally.earlier?.period.upperBound, forKey: .lastBookedBefore)
         try container.encode(tally.rejected, forKey: .rejected)
     }
 }

@@ -36,8 +36,14 @@ struct ImportTally: Sendable {
     var cancelled = 0
     /// Rows whose id belongs to another request.
     var reused = 0
-    /// Rows that were decided before this import.
+    /// Rows whose booking has been changed since, and no longer matches them.
+    var changed = 0
+    /// Rows that are left out, although their passenger has a booking.
+    var stillBooked = 0
+    /// Rows that an earlier run has sent, with any outcome.
     var before = 0
+    /// The number of those rows that are booked, and the period of their requests.
+    private(set) var earlier: (count: Int, period: ClosedRange<Timestamp>)?
     /// Rows with a problem, which are not sent.
     var problems = 0
     /// Rows that repeat an earlier line.
@@ -48,13 +54,15 @@ struct ImportTally: Sendable {
     var skipped: [Skipped: Int] = [:]
     /// Rows whose outcome timed out.
     var unanswered = 0
+    /// Rows that were still waiting for their outcome when the import was interrupted.
+    var pending = 0
     /// Passengers younger than 12, and passengers whose age is given as 0, which may mean that the age is unknown.
     var infants = 0
     var newborns = 0
 
     var rejections: Int { rejected.values.reduce(0, +) }
     /// Rows with an outcome.
-    var decided: Int { confirmed + recorded + rejections + cancelled + reused }
+    var decided: Int { confirmed + recorded + rejections + cancelled + reused + changed }
     /// Rows whose processing has finished, with any result.
     var handled: Int {
         decided + valid + problems + repeated + duplicates + unanswered + skippedContent.leftOutRows
@@ -69,26 +77,31 @@ struct ImportTally: Sendable {
     /// The currency of ``collected``.
     var currency: Currency { outcomeCurrency ?? Installation.currency }
 
-    mutating func add(_ outcome: BookingOutcome, before isBefore: Bool) {
-        if isBefore { before += 1 }
-        switch outcome.status {
-        case .confirmed:
-            confirmed += 1
-            collected += outcome.totalPrice ?? 0
-            outcomeCurrency = Currency(known: outcome.currency)
-        case .rejected: rejected[(outcome.reason ?? .invalidRequest).rawValue, default: 0] += 1
+    /// - Parameter bookedAt: the time of the request, if an earlier run has sent it.
+    mutating func add(_ booking: StoredRequest, isPastSale: Bool, bookedAt: Timestamp?) {
+        if bookedAt != nil { before += 1 }
+        switch booking.status {
+        case .confirmed, .pending:
+            if isPastSale { recorded += 1 } else { confirmed += 1 }
+            collected += booking.ticket.sale?.price.total ?? 0
+            outcomeCurrency = Currency(known: booking.currency)
+            guard let time = bookedAt else { return }
+            let (count, period) = earlier ?? (0, time...time)
+            earlier = (count + 1, min(period.lowerBound, time)...max(period.upperBound, time))
+        case .rejected: rejected[(booking.reason ?? .invalidRequest).rawValue, default: 0] += 1
         case .cancelled: cancelled += 1
         }
     }
 
-    /// The exit status: 0 all confirmed, 1 some refused or not sent, 2 some without outcome.
+    /// The exit status: 0 if every row is booked, 2 if some have no outcome, and otherwise 1.
     var status: Int32 {
-        if unanswered > 0 { return 2 }
-        return rejections + cancelled + reused + problems + duplicates > 0 ? 1 : 0
+        if unanswered > 0 || skipped[.pending] != nil { return 2 }
+        let isSkipped = skipped[.cancelled] != nil || skipped[.unknown] != nil
+        return isSkipped || rejections + cancelled + reused + changed + problems + duplicates + stillBooked > 0 ? 1 : 0
     }
 }
 
 extension ImportRow {
     /// Whether the age is given as 0, which some programs write if the age is unknown.
-    var hasPossiblyUnknownAge: Bool { request.passengerAge == 0 && !hasBirthDate }
+    var hasPossiblyUnknownAge: Bool { request.passengerAge == 0 && identity.birthDate == nil }
 }

@@ -5,11 +5,11 @@ import Synchronization
 
 /// Collects the outcomes of the rows that were sent.
 ///
-/// Most outcomes arrive as events. Queries fetch the rest: outcomes of an earlier import, and outcomes that were
-/// published while the connection was down.
+/// Most outcomes arrive as events. Queries fetch the rest, such as outcomes that were published while the connection
+/// was down.
 final class ImportOutcomes: Sendable {
     /// The upper limit for lookups in flight.
-    static let maxConcurrentQueries = 256
+    private static let maxConcurrentQueries = 256
     private static let timeout = Duration.seconds(5)
 
     private let client: BookingClient
@@ -34,7 +34,7 @@ final class ImportOutcomes: Sendable {
     /// Queries the outcomes that did not arrive as events, until the task is cancelled.
     ///
     /// The concurrency starts low, so that slow services are not overloaded. It doubles as long as most queried rows
-    /// already have an outcome, as they do when an interrupted import is resumed.
+    /// already have an outcome.
     func lookUp() async {
         let minConcurrency = 8
         var concurrency = minConcurrency
@@ -51,8 +51,8 @@ final class ImportOutcomes: Sendable {
 
     /// - Returns: whether the row has an outcome.
     private func lookUp(_ row: ImportRow) async -> Bool {
-        let chain = try? await RequestChain(from: row.request.requestID, client, timeout: Self.timeout)
-        guard let outcome = chain?.outcome else {
+        let answer = try? await client.ask(BookingQuery(requestID: row.request.requestID), timeout: Self.timeout)
+        guard case .answered(.decided(let outcome)) = answer else {
             await state.lookUpLater(row)
             return false
         }
@@ -60,19 +60,7 @@ final class ImportOutcomes: Sendable {
         if let remark = scope?.remark(on: outcome), !hasWarned.exchange(true, ordering: .relaxed) {
             Output.error.line(remark)
         }
-        if !row.hasOwnID || outcome.requestID != row.request.requestID {
-            await state.recordOutcome(outcome, of: row.request.requestID)
-            return true
-        }
-        // Another request may have used this id. Outcomes omit the flight, so only the services can tell. Send the
-        // request again: a duplicate gets its outcome, and a different request is refused.
-        let reply = try? await client.ask(
-            RoutingKey.bookingRequest, row.request, as: BookingStatus.self, timeout: Self.timeout)
-        switch reply {
-        case .answered(.decided(let outcome)): await state.recordOutcome(outcome)
-        case .failed(let reply) where reply.code == .requestIDReused: await state.refuse(row, outcome)
-        default: await state.lookUpLater(row)
-        }
+        await state.recordOutcome(outcome)
         return true
     }
 }

@@ -11,7 +11,7 @@ extension ImportSender {
                 guard let record = row.record else { continue }
                 group.addTask { [client, state, timeout] () async -> Result<Void, ImportFailure> in
                     do throws(ClientError) {
-                        let answer = row.isStored ? .answered(.done) : try await client.ask(record, timeout: timeout)
+                        let answer = try await client.ask(record, timeout: timeout)
                         await state.record(row, answer)
                         return .success(())
                     } catch {

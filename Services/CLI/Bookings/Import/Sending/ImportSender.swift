@@ -17,21 +17,18 @@ struct ImportSender {
     let rate: Int?
     /// Whether the rows are bookings that another system has confirmed.
     let isHistory: Bool
-    /// Whether the rows were rejected before.
-    let isRetry: Bool
     /// The rows of the current group. They are sent once a row of another group arrives, or at the end.
     private var currentGroup: [ImportRow] = []
     private var start = ContinuousClock.now
     private var count = 0
     private var inFlight = 0
 
-    init(client: BookingClient, state: ImportState, timeout: Duration, rate: Int?, isHistory: Bool, isRetry: Bool) {
+    init(client: BookingClient, state: ImportState, timeout: Duration, rate: Int?, isHistory: Bool) {
         self.client = client
         self.state = state
         self.timeout = timeout
         self.rate = rate
         self.isHistory = isHistory
-        self.isRetry = isRetry
     }
 
     /// Sends rows. The last batches may still be in flight when it returns: see ``finish(in:)``.
@@ -46,8 +43,6 @@ struct ImportSender {
     private mutating func sendCurrentGroup(in group: inout Batches) async throws(ImportFailure) {
         let rows = currentGroup
         currentGroup = []
-        // A group of one row is sent as an ordinary request, as in earlier releases, so that a repeated import finds
-        // its booking.
         if rows.count < 2 { return try await sendSingly(rows, in: &group) }
         try await waitForCapacity(in: &group)
         count += rows.count
@@ -72,7 +67,7 @@ struct ImportSender {
             }
             await state.send(batch)
             group.addTask { [client, state, timeout] in
-                let messages = batch.filter { !$0.isStored }.map { row in
+                let messages = batch.filter { $0.pendingSince == nil }.map { row in
                     ClientMessage(
                         RoutingKey.bookingRequest, JSON.encode(row.request), messageID: row.request.requestID)
                 }
