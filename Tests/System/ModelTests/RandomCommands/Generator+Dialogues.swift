@@ -38,7 +38,9 @@ extension Generator {
         }
         let flight = "C\(number)"
         let seat: [String: Value] = ["flight_id": .text(flight)]
-        let destination = random.one(of: Self.fixed) ?? ""
+        // A dialogue is checked apart from the commands that run beside it. So it must not schedule the first flight
+        // to a destination, which would decide whether those commands need a flight.
+        let destination = random.one(of: Array(Self.fixed.prefix(Self.roomy.count))) ?? ""
         func schedule(_ seats: Int, _ revision: Int) -> Command {
             .schedule(FlightChange(flight, to: destination, departs: Self.future, seats: seats, revision: revision))
         }
