@@ -29,6 +29,11 @@ import Testing
         #expect(result.warningLines.map { $0.contains(warning) } == [true], "\(result.warningLines)")
     }
 
+    @Test func flightsWithoutAnOriginMayDepartTogether() async throws {
+        let result = try await plan(header + "A,,Cali,9,2099-12-01 10:00\nB,,Cali,9,2099-12-01 10:00")
+        #expect(!result.hasChangesWithWarnings && result.noteLines.joined().contains("duplicate of 'A'"))
+    }
+
     @Test(arguments: [
         "A,Pasto,Cali,9,2099-12-01 14:30,2099-12-02 02:00,1450000,275500,2099-12-01 13:30",
         "A,,Cali,9,2099-12-01 10:00,,29900,0",

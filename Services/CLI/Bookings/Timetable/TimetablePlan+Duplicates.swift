@@ -35,7 +35,10 @@ extension TimetablePlan {
             if let shared = identities.first(where: { owners[$0] != nil }), let other = owners[shared] {
                 let reason = if case .id = shared { "almost the same id" } else { "the same route and departure" }
                 let text = "the flight may be a duplicate of \(other.shown), which has \(reason)"
-                entries[index].remarks.append(TimetableRemark(text, kind: reason))
+                var remark = TimetableRemark(text, kind: reason)
+                // Without an origin, the two flights may well come from different places.
+                if case .departure = shared { remark.isNote = entry.terms?.origin == nil }
+                entries[index].remarks.append(remark)
             }
             for identity in identities where owners[identity] == nil { owners[identity] = entry.flightID }
         }

@@ -50,7 +50,10 @@ extension TimetablePlan {
         writeChangedFlights()
     }
 
-    func writeWarnings() { ConfirmationPrompt.warn(warningLines) }
+    func writeWarnings() {
+        for line in noteLines { Output.error.line("Note: " + line.printable) }
+        ConfirmationPrompt.warn(warningLines)
+    }
 
     /// Prints the broken trips, the problems and the counts.
     func writeResult() {

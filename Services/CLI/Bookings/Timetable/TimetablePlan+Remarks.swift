@@ -6,15 +6,24 @@ extension TimetablePlan {
 
     /// The warnings for printing. They list the line number of every affected row.
     var warningLines: [String] {
-        fileWarnings + Self.lines(for: entries.filter { $0.action != .problem }, maxTexts: 20, maxRanges: .max)
+        fileWarnings
+            + Self.lines(for: findings(ofProblems: false).filter { !$0.remark.isNote }, maxTexts: 20, maxRanges: .max)
     }
 
-    var problemLines: [String] { Self.lines(for: entries.filter { $0.action == .problem }, maxTexts: 3, maxRanges: 20) }
+    var noteLines: [String] {
+        Self.lines(for: findings(ofProblems: false).filter(\.remark.isNote), maxTexts: 3, maxRanges: 20)
+    }
+
+    var problemLines: [String] { Self.lines(for: findings(ofProblems: true), maxTexts: 3, maxRanges: 20) }
+
+    private func findings(ofProblems: Bool) -> [Finding] {
+        entries.filter { ($0.action == .problem) == ofProblems }.flatMap { entry in
+            entry.remarks.map { (entry.location, entry.flightID, $0) }
+        }
+    }
 
     /// - Parameter maxTexts: if one kind of remark has more distinct texts than this, only its first text is shown.
-    private static func lines(for entries: [Entry], maxTexts: Int, maxRanges: Int) -> [String] {
-        let findings: [Finding] = entries.flatMap { entry in entry.remarks.map { (entry.location, entry.flightID, $0) }
-        }
+    private static func lines(for findings: [Finding], maxTexts: Int, maxRanges: Int) -> [String] {
         let groups = grouped(findings, by: \.kind).flatMap { ofKind -> [[Finding]] in
             let byText = grouped(ofKind, by: \.text)
             return byText.count > maxTexts ? [ofKind] : byText

@@ -63,7 +63,7 @@ struct TimetablePlan {
     /// Whether any row to be applied has a warning, or is affected by a warning about the whole file.
     var hasChangesWithWarnings: Bool {
         entries.contains { entry in
-            let hasWarnings = !entry.remarks.isEmpty || !fileWarnings.isEmpty
+            let hasWarnings = entry.remarks.contains { !$0.isNote } || !fileWarnings.isEmpty
             return entry.isChange && hasWarnings
         }
     }

@@ -3,6 +3,8 @@ struct TimetableRemark: Error, Equatable {
     let text: String
     /// Remarks of the same kind differ only in their values, and can be reported together.
     let kind: String
+    /// Whether the remark is only printed. Any other remark about a change must be accepted.
+    var isNote = false
 
     init(_ text: String, kind: String? = nil) {
         self.text = text
