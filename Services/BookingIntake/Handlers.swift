@@ -54,7 +54,7 @@ struct Handlers: Sendable {
             Handler(batches: \.queryFlights, FlightSearch(database: database, clock: clock).handle),
             Search(database: database).handler, TripQueries(database: database).handler,
             HistoryQueries(database: database).handler, CustomerQueries(database: database).handler,
-            Handler(\.queryAlike, AlikeSearch(inbox: inbox).handle),
+            Handler(batches: \.queryAlike, AlikeSearch(inbox: inbox).handle),
             Handler(batches: \.mailReported, MailReportRows(database: database).store),
         ]
         handlers += Holds(database: database, settings: sale).handlers

@@ -1,7 +1,7 @@
 /// The query `query.alike`, which finds the stored bookings that may be for the same passengers as some tickets.
 /// `bookings` sends it before it books, so that nobody gets a second seat.
 package struct AlikeQuery: Codable, Sendable, Equatable {
-    package static let maxRows = 150
+    package static let maxRows = 100
     static let maxIDsPerRow = 10
 
     /// A ticket that is about to be booked.

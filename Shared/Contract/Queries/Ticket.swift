@@ -85,9 +85,11 @@ package struct Ticket: Codable, Sendable, Equatable {
     /// same destination and address. The passengers are not compared.
     package func hasSameJourney(as stored: Ticket) -> Bool {
         if flight != nil { return flight == stored.flight }
-        guard email?.lowercased() == stored.email?.lowercased(),
-            destination?.normalForm == stored.destination?.normalForm
-        else { return false }
+        return hasSamePeriod(as: stored) && email?.lowercased() == stored.email?.lowercased()
+            && destination?.normalForm == stored.destination?.normalForm
+    }
+
+    private func hasSamePeriod(as stored: Ticket) -> Bool {
         guard let sale else { return stored.sale?.isRecord != true }
         guard let other = stored.sale else { return false }
         return abs(sale.at.milliseconds - other.at.milliseconds) < Self.saleToleranceSeconds * 1_000

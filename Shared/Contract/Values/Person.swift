@@ -7,8 +7,8 @@ package struct Person: Sendable {
         /// The letters as a set of bits, which rules out most pairs without computing their distance.
         private let letterSet: UInt64
 
-        init(_ text: some StringProtocol) {
-            letters = Array(String(text).normalForm.unicodeScalars)
+        init(_ letters: [Unicode.Scalar]) {
+            self.letters = letters
             letterSet = letters.reduce(0) { $0 | 1 << UInt64($1.value % 64) }
         }
 
@@ -31,14 +31,20 @@ package struct Person: Sendable {
 
     private let name: Spelling
     private let words: [Spelling]
-    private let digits: String
-    private let age: Int
-    private let email: String
+    private let digits: [Unicode.Scalar]
+    package let age: Int
+    /// The address in lower case.
+    package let email: String
+
+    /// Whoever ``mayBe(_:)`` this person has either this name or one of the ``adjacentAges``.
+    package var normalName: [Unicode.Scalar] { name.letters }
+    package var adjacentAges: ClosedRange<Int> { age - 1...age + 1 }
 
     package init(name: String, age: Int, email: String) {
-        self.name = Spelling(name)
-        words = name.split { $0.isWhitespace || $0 == "-" }.map(Spelling.init)
-        digits = name.filter(\.isNumber)
+        let parts = name.unicodeScalars.split { $0 == " " || $0 == "-" || !$0.isASCII && $0.properties.isWhitespace }
+        words = parts.map(\.normalLetters).filter { !$0.isEmpty }.map(Spelling.init)
+        self.name = Spelling(words.isEmpty ? Array(name.unicodeScalars) : words.flatMap(\.letters))
+        digits = self.name.letters.filter { "0" <= $0 && $0 <= "9" }
         self.age = age
         self.email = email.lowercased()
     }
@@ -51,8 +57,8 @@ package struct Person: Sendable {
     /// The name may be misspelled or incomplete if the ages differ by at most a year. The age may be wrong if the name
     /// and the address are the same, unless the ages are those of a parent and a child.
     package func mayBe(_ other: Person) -> Bool {
+        if adjacentAges.contains(other.age) { return hasSimilarName(to: other) }
         let gap = abs(age - other.age)
-        if gap <= 1 { return hasSimilarName(to: other) }
         let hasSwappedDigits = age == other.age % 10 * 10 + other.age / 10
         return (gap < Self.generation || hasSwappedDigits) && name.letters == other.name.letters && email == other.email
     }
@@ -61,6 +67,7 @@ package struct Person: Sendable {
         // Numbers tell placeholders apart, such as `Guest 1` and `Guest 2`.
         if !digits.isEmpty, !other.digits.isEmpty, digits != other.digits { return false }
         if name.differs(from: other.name, byAtMost: 1) { return true }
+        if words.isEmpty || other.words.isEmpty { return false }
         let (fewer, more) = words.count <= other.words.count ? (words, other.words) : (other.words, words)
         var used: [Int] = []
         for word in fewer {

@@ -158,7 +158,7 @@ extension StoredBooking.Cancellation {
 }
 
 extension PostgresRow {
-    fileprivate func details(_ name: StaticString) throws(PostgresError) -> PassengerDetails? {
+    func details(_ name: StaticString) throws(PostgresError) -> PassengerDetails? {
         try optionalString(name).flatMap { try? JSON.decode(PassengerDetails.self, from: Array($0.utf8)) }
     }
 }

@@ -14,6 +14,8 @@ book() {
     # The command refuses a second name or destination.
     [[ " $* " == *" --name "* ]] || options+=(--name "Ana Gómez")
     [[ " $* " == *" --destination "* ]] || options+=(--destination Cali)
+    # The scripts seat the same passenger repeatedly, which needs an option that releases up to 1.4 lack.
+    [[ " $* " != *" --flight "* || $(command bookings request --help) != *--doubles* ]] || options+=(--doubles)
     bookings request --json --id "$1" "${options[@]}" "${@:2}"
 }
 

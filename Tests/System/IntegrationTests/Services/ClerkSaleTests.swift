@@ -32,7 +32,7 @@ struct ClerkSaleTests {
             #expect(try await system.command("trip show 3 \(longTimeout)") == sold)
             #expect(try await system.command("\(sale) --id f") == sold)
 
-            #expect(try await system.command("\(sale) --id g", status: 1).contains("0 confirmed bookings"))
+            #expect(try await system.command("\(sale) --id g --doubles", status: 1).contains("0 confirmed bookings"))
             #expect(try await system.command("flight show OUT").contains("2 of 5 seats"))
             #expect(try await system.command("quote --flight BACK").contains("Leticia"))
 

@@ -26,7 +26,7 @@ extension MailTests {
             }
             for (name, flight) in [("moved", "AV1"), ("stranded", "AV1"), ("delayed", "AV2")] {
                 try await system.command(
-                    "request --name Ana --age 30 --email \(name)@example.com --destination Cali --flight \(flight)")
+                    "request --name \(name) --age 30 --email \(name)@example.com --destination Cali --flight \(flight)")
             }
             let notifier = try system.start("notifier")
             try await eventually("the backlog occupies the connection") { try server.report().inProgress == 1 }

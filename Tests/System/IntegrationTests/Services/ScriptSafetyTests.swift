@@ -27,7 +27,7 @@ struct ScriptSafetyTests {
             for line in [
                 "change g.2 --flight B", "trip move g --passenger Leo --to B", "cancel g.3",
                 "trip change g --email ana@example", "request --name Li --age 30 --email li@example --flight A",
-                "\(ana) --flight B --flight A",
+                "\(ana) --flight B --flight A --doubles",
                 "flight schedule C --destination Cali --seats 9 --departs 2020-01-01T10:00Z",
                 "destination set cali --base-fare 1000 --tax 10 --pet-tax 1",
             ] {

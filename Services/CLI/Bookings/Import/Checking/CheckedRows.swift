@@ -35,14 +35,17 @@ struct CheckedRows {
 
     /// Returns the next batch, which may be empty. Returns nil at the end of the file, or if the task is cancelled.
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
-        if isAtEnd { return nil }
+        if isAtEnd {
+            guard !Task.isCancelled, let group = groups?.takeGroup() else { return nil }
+            return selected(group.items(deciding: decided))
+        }
         let records = try await reader.next()
         // A cancelled read may end within a row, or within a group.
         if Task.isCancelled { return nil }
         guard let records else {
             isAtEnd = true
-            let parties = deferred.map { [decided($0)] } + (groups?.finish(deciding: decided) ?? [])
-            return parties.flatMap(selected)
+            groups?.finish()
+            return deferred.flatMap { selected([decided($0)]) }
         }
         if let client {
             await rows.lookup.fetchDepartures(

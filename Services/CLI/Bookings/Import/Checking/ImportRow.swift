@@ -44,7 +44,7 @@ struct ImportRow: Sendable {
 }
 
 /// The result of checking a row, first against the other rows and then against the stored bookings.
-enum ImportItem: Sendable {
+indirect enum ImportItem: Sendable {
     /// The row has no booking.
     case row(ImportRow)
     /// An earlier line has the same request with the same `request_id`.

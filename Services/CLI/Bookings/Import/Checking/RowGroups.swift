@@ -1,17 +1,14 @@
 import CarameloContract
 
-/// Collects the rows of each group for `--groups`. They need not be adjacent in their sheet. The rows that have no
-/// booking yet are sent together, or not at all if another row of the group has a problem.
+/// Collects the rows of each group for `--groups`. They need not be adjacent in their sheet.
 struct RowGroups {
     private struct Key: Hashable {
         let sheet: String?
         let name: String
     }
 
-    private typealias Member = (record: ImportRecord, item: ImportItem)
-
     private var order: [Key] = []
-    private var members: [Key: [Member]] = [:]
+    private var groups: [Key: RowGroup] = [:]
     /// The group of the last readable row.
     private var lastGroup: Key?
     /// The rows that could not be split into cells. Such a row blocks the group that it seems to name or, if there is
@@ -20,7 +17,7 @@ struct RowGroups {
     /// The number of entries of ``unreadable`` whose `around` already includes the group of the following row.
     private var unreadableWithNextGroup = 0
 
-    /// - Returns: whether the item is part of a group, and is kept until ``finish(deciding:)``.
+    /// - Returns: whether the item is part of a group, and is kept for ``takeGroup()``.
     mutating func keeps(_ record: ImportRecord, _ item: ImportItem) -> Bool {
         let name = record.values.text(.groupID).cleaned
         let key = name.isEmpty ? nil : Key(sheet: record.location.sheet, name: name.lowercased())
@@ -36,57 +33,84 @@ struct RowGroups {
         unreadableWithNextGroup = unreadable.count
         guard let key else { return false }
         if case .repeated = item { return false }
-        if members[key] == nil { order.append(key) }
-        members[key, default: []].append((record, item))
+        if groups[key] == nil { order.append(key) }
+        groups[key, default: RowGroup(name: name)].members.append((record, item))
         return true
     }
 
-    /// Returns the items of each group.
-    /// - Parameter decide: returns the final result for a provisional item.
-    func finish(deciding decide: (ImportItem) -> ImportItem) -> [[ImportItem]] {
-        var unreadableMembers: [Key: RowLocation] = [:]
+    /// Must be called at the end of the file, before the groups are taken.
+    mutating func finish() {
         for row in unreadable {
-            let named = row.named.flatMap { members[$0] == nil ? nil : [$0] }
-            for key in named ?? row.around { unreadableMembers[key] = row.location }
+            let named = row.named.flatMap { groups[$0] == nil ? nil : [$0] }
+            for key in named ?? row.around { groups[key]?.unreadable = row.location }
         }
-        return order.map { key in
-            items(of: members[key, default: []].map { ($0, decide($1)) }, besideUnreadable: unreadableMembers[key])
-        }
+        order.reverse()
     }
 
-    private func items(of members: [Member], besideUnreadable unreadable: RowLocation?) -> [ImportItem] {
-        let name = members[0].record.values.text(.groupID).cleaned
-        let groupProblem = Self.groupProblem(in: members)
+    /// Removes and returns the next group, in the order of the file.
+    mutating func takeGroup() -> RowGroup? { order.popLast().flatMap { groups.removeValue(forKey: $0) } }
+}
+
+/// The rows of one group. Those that have no booking yet are sent together, or not at all if another row has a problem.
+struct RowGroup {
+    let name: String
+    var members: [(record: ImportRecord, item: ImportItem)] = []
+    /// A line that can't be read, and may belong to the group.
+    var unreadable: RowLocation?
+
+    /// - Parameter decide: returns the final result for a provisional item.
+    func items(deciding decide: (ImportItem) -> ImportItem) -> [ImportItem] {
+        let members = members.map { (record: $0.record, item: decide($0.item)) }
+        let problem = members.lazy.compactMap { Self.problem(of: $0.item, at: $0.record.location) }.first ?? sizeProblem
         return members.map { record, item in
-            guard case .row(var row) = item else { return item }
+            guard case .row = item else { return item.inGroup(name) }
             if let unreadable {
                 var excluded = record
                 excluded.disposition = .problem(
                     "\(unreadable.shown) can't be read, and may belong to its group \(name.shown)")
                 return .excluded(excluded)
             }
-            if let groupProblem {
-                return .problem(record, "its group \(name.shown) is booked only as a whole, and \(groupProblem)")
+            if let problem {
+                return .problem(record, "its group \(name.shown) is booked only as a whole, and \(problem)")
             }
-            row.groupID = name
-            return .row(row)
+            return item.inGroup(name)
         }
     }
 
-    /// Returns the reason why the group can't be booked; nil if it can.
-    private static func groupProblem(in members: [Member]) -> String? {
-        for (record, item) in members {
-            switch item {
-            case .row, .repeated, .leftOut, .unrequested: continue
-            case .stored(let row, let booking)
-            where booking.isActive && row.identity.ticket.differences(from: booking.ticket).isEmpty:
-                continue
-            case .duplicate, .similar: return "\(record.location.shown) may be a duplicate: remove it, or add --doubles"
-            case .problem, .excluded, .stored, .foreign: return "\(record.location.shown) has a problem"
-            }
+    /// Returns the reason why a member keeps the group from being booked; nil if it does not.
+    private static func problem(of item: ImportItem, at location: RowLocation) -> String? {
+        switch item {
+        case .row, .repeated, .leftOut, .unrequested: nil
+        case .stored(let row, let booking)
+        where booking.isActive && row.identity.ticket.differences(from: booking.ticket).isEmpty:
+            nil
+        case .duplicate, .similar: "\(location.shown) may be a duplicate: remove it, or add --doubles"
+        case .problem, .excluded, .stored, .foreign: "\(location.shown) has a problem"
         }
-        let maxSize = BookingGroup.sizes.upperBound
-        return members.count > maxSize
-            ? "the group has \(members.count) rows, but the limit is \(maxSize): split the group" : nil
+    }
+
+    private var sizeProblem: String? {
+        let limit = BookingGroup.sizes.upperBound
+        return members.count > limit
+            ? "the group has \(members.count) rows, but the limit is \(limit): split the group" : nil
+    }
+}
+
+extension ImportItem {
+    /// The item with its group's name, which the report file must keep.
+    fileprivate func inGroup(_ name: String) -> ImportItem {
+        func named(_ row: ImportRow) -> ImportRow {
+            var row = row
+            row.groupID = name
+            return row
+        }
+        return switch self {
+        case .row(let row): .row(named(row))
+        case .duplicate(let row, let line): .duplicate(named(row), firstLine: line)
+        case .stored(let row, let booking): .stored(named(row), booking)
+        case .foreign(let row): .foreign(named(row))
+        case .similar(let row, let bookings): .similar(named(row), bookings)
+        case .repeated, .problem, .excluded, .leftOut, .unrequested: self
+        }
     }
 }

@@ -30,11 +30,15 @@ struct ImportRecord: Sendable, Equatable {
         case leftOut(String)
         /// The line is not a data row. It has totals, a caption, a note or a repeated header.
         case notARow(String)
+
+        var isLeftOut: Bool { if case .leftOut = self { true } else { false } }
     }
 
     var location: RowLocation
     var disposition = Disposition.accepted
     var values = ImportValues()
+    /// Whether the row is left out because the file says that its passenger does not travel.
+    var isWithdrawn = false
 }
 
 /// Converts the rows of a table into records, using the table's layout.
@@ -74,10 +78,13 @@ struct RecordReader {
             record.disposition = .unreadable("the row has \(counts): put values that contain the separator in quotes")
             return record
         }
-        let dispositions = objections(to: row) + problems.map(ImportRecord.Disposition.problem)
+        var dispositions = objections(to: row)
+        record.isWithdrawn = dispositions.contains(where: \.isLeftOut)
+        if row.isHidden, rules.options.hidden == .skip { dispositions.append(.leftOut("the row is hidden")) }
+        if layout.isReport, let disposition = dispositionFromReport(row) { dispositions.append(disposition) }
+        dispositions += problems.map(ImportRecord.Disposition.problem)
         // A row that is left out needs no correction.
-        let leftOut = dispositions.first { if case .leftOut = $0 { true } else { false } }
-        record.disposition = leftOut ?? dispositions.first ?? .accepted
+        record.disposition = dispositions.first(where: \.isLeftOut) ?? dispositions.first ?? .accepted
         return record
     }
 
@@ -100,12 +107,10 @@ struct RecordReader {
         return "the line has only \(row.text.shown)"
     }
 
-    /// Returns all reasons not to import a row, other than invalid field values.
+    /// Returns the reasons in a row's status, section and format not to import it.
     private mutating func objections(to row: TableRow) -> [ImportRecord.Disposition] {
         var dispositions = filterColumns.compactMap { disposition(of: $0, row[$0.index]) }
         if let caption { dispositions.append(.leftOut("the row is below \(caption.shown)")) }
-        if row.isHidden, rules.options.hidden == .skip { dispositions.append(.leftOut("the row is hidden")) }
-        if layout.isReport, let disposition = dispositionFromReport(row) { dispositions.append(disposition) }
         guard !row.formats.isEmpty, rules.options.struck != .keep else { return dispositions }
         let used = layout.columns.filter { $0.role != nil && $0.role != .ignored && $0.role?.field?.isContact != true }
         if let column = used.first(where: { row.formats[$0.index]?.isStruck == true }) {

@@ -65,7 +65,7 @@ struct RowMatcher {
     {
         var open = items.enumerated().compactMap { index, item -> OpenRow? in
             var item = item
-            if case .excluded(let record) = item, case .leftOut = record.disposition { item = read(record) }
+            if case .excluded(let record) = item, record.isWithdrawn { item = read(record) }
             switch item {
             case .row(let row), .duplicate(let row, _):
                 let comparison = RowComparison(row, lookup)

@@ -7,6 +7,8 @@ struct ImportSender {
 
     /// At most four batches of 500 are in flight, so a killed import leaves few rows in doubt.
     private static let batchSize = 500
+    /// Each past sale awaits its reply in a task of its own, which takes much more memory than a published row.
+    private static let historyBatchSize = 100
     private static let maxBatchesInFlight = 4
 
     let client: BookingClient
@@ -33,11 +35,11 @@ struct ImportSender {
 
     /// Sends rows. The last batches may still be in flight when it returns: see ``finish(in:)``.
     mutating func send(_ rows: [ImportRow], in group: inout Batches) async throws(ImportFailure) {
-        for row in rows where row.groupID != nil {
+        for row in rows where row.isSentInGroup {
             if currentGroup.first?.isInGroup(of: row) != true { try await sendCurrentGroup(in: &group) }
             currentGroup.append(row)
         }
-        try await sendSingly(rows.filter { $0.groupID == nil }, in: &group)
+        try await sendSingly(rows.filter { !$0.isSentInGroup }, in: &group)
     }
 
     private mutating func sendCurrentGroup(in group: inout Batches) async throws(ImportFailure) {
@@ -53,7 +55,7 @@ struct ImportSender {
     /// Sends rows that belong to no group, in batches.
     private mutating func sendSingly(_ rows: [ImportRow], in group: inout Batches) async throws(ImportFailure) {
         // Under a rate limit, ten batches per second spread the rows evenly.
-        let size = min(Self.batchSize, max(1, (rate ?? .max) / 10))
+        let size = min(isHistory ? Self.historyBatchSize : Self.batchSize, max(1, (rate ?? .max) / 10))
         var rest = rows[...]
         while !rest.isEmpty {
             let batch = Array(rest.prefix(size))
@@ -114,4 +116,9 @@ struct ImportSender {
     private static func sleep(_ time: Duration) async throws(ImportFailure) {
         do { try await Task.sleep(for: max(.zero, time)) } catch { throw ImportFailure(ClientError.closed) }
     }
+}
+
+extension ImportRow {
+    /// A member that is already pending is only awaited.
+    fileprivate var isSentInGroup: Bool { groupID != nil && pendingSince == nil }
 }
