@@ -1,4 +1,5 @@
 import ArgumentParser
+import CarameloAMQP
 import CarameloCommandLine
 import CarameloContract
 import CarameloRuntime
@@ -64,7 +65,10 @@ struct DeadLetter: AsyncParsableCommand {
                     Subscription(QueueName.deadLetters, handle: ingester.ingest),
                     Subscription(
                         QueueName.letterOperations, handlers: api.handlers + [erasures.handler], batchLimit: 8),
-                    Subscription(each: QueueName.letterReplays, batchLimit: 1, handle: runner.handle),
+                    Subscription(each: QueueName.letterReplays, batchLimit: 1) { delivery in
+                        let isErasure = delivery.message.type == RoutingKey.customerForgotten
+                        return isErasure ? try erasures.handle(durable: delivery) : try await runner.handle(delivery)
+                    },
                     api.health,
                 ],
                 prepare: openStore, recheck: openStore,

@@ -182,7 +182,7 @@ extension FlightCancel: Answerable {
 }
 
 extension CustomerForget: Answerable {
-    /// A successful reply has the number of erased bookings, and the dead letters that still concern the person.
+    /// A successful reply has the number of erased bookings, and lists the bookings and dead letters that stay.
     public typealias Reply = CommandReply
     /// The routing key, `customer.forget`.
     public static var routingKey: String { RoutingKey.customerForget }

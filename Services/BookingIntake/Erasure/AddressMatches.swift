@@ -1,10 +1,14 @@
+import CarameloContract
 import CarameloPostgres
 
-/// The bookings within a range of numbers that contain an e-mail address, classified by how an erasure treats them.
+/// The bookings that contain an e-mail address, classified by how an erasure treats them.
 struct AddressMatches {
     /// The decided bookings that currently have the address, and the bookings that they have replaced. All personal
     /// data is erased.
     var current: [StoredBooking] = []
+    /// The confirmed bookings with the address whose flights have not departed. With `force`, they are also among
+    /// ``current``.
+    var upcoming: [StoredBooking] = []
     /// The bookings that had the address before a change. They belong to another person, so only the former address is
     /// erased.
     var former: [StoredBooking] = []
@@ -14,19 +18,24 @@ struct AddressMatches {
     var partlyErased: [StoredBooking] = []
     /// The address in each combination of upper and lower case in which it is stored.
     var caseVariants: [String] = []
+
+    /// The matching bookings that have an outcome.
+    var decided: [StoredBooking] { current + upcoming + former }
 }
 
 extension AddressMatches {
-    /// Finds the address in the bookings whose numbers are greater than `start` and at most `end`.
-    /// - Parameter isLocking: whether to lock the matching groups, and then the bookings.
+    /// Finds the address of a command in some bookings. Unless the command is a preview, the matching groups are
+    /// locked, and then the bookings.
+    /// - Parameter scope: what follows a booking number in the condition that selects the bookings.
     static func find(
-        _ address: ErasedAddress, after start: Int, upTo end: Int, isLocking: Bool,
+        _ command: CustomerForget, whereNumber scope: PostgresStatement, at now: Timestamp,
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> AddressMatches {
+        let address = ErasedAddress(command.email)
         var numbers: Set<Int> = []
         var caseVariants: Set<StoredKey> = []
         var partlyErased: Set<Int> = []
-        for row in try connection.run(candidates(for: address, after: start, upTo: end)) {
+        for row in try connection.run(candidates(for: address, whereNumber: scope)) {
             let number = try row.int("number")
             if try row.bool("is_unfinished") { partlyErased.insert(number) }
             guard let email = try row.optionalString("address"), address.matches(email) else { continue }
@@ -35,17 +44,21 @@ extension AddressMatches {
         }
         var matches = AddressMatches(caseVariants: caseVariants.map(\.text))
         let found = try matchingBookings(
-            Array(numbers.union(partlyErased)) + predecessors(of: numbers, on: connection), isLocking: isLocking,
-            on: connection)
+            Array(numbers.union(partlyErased)) + predecessors(of: numbers, on: connection),
+            isLocking: command.preview != true, on: connection)
+        matches.upcoming = found.filter {
+            address.matches($0.email) && $0.status == .confirmed && ($0.departsAt ?? now) > now
+        }
+        let kept = command.force == true ? [] : Set(matches.upcoming.map(\.number))
         // A replacement has a higher number than the booking that it replaces, so one pass in reverse order follows
         // each chain of exchanges.
         var idsToErase: Set<String?> = []
-        for booking in found.reversed() where booking.status != .pending {
+        for booking in found.reversed() where booking.status != .pending && !kept.contains(booking.number) {
             if address.matches(booking.email) || idsToErase.contains(booking.replacedBy) {
                 idsToErase.insert(booking.requestID)
             }
         }
-        for booking in found {
+        for booking in found where !kept.contains(booking.number) {
             if partlyErased.contains(booking.number) {
                 matches.partlyErased.append(booking)
             } else if idsToErase.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
@@ -61,6 +74,16 @@ extension AddressMatches {
             }
         }
         return matches
+    }
+
+    /// The request ids of the bookings that were erased before, and that share a group with a booking in ``current`` or
+    /// were replaced by one. A message about the trip may mention them.
+    func erasedRelatives(on connection: isolated PostgresConnection) throws(PostgresError) -> [String] {
+        if current.isEmpty { return [] }
+        let members = try GroupRows.members(ofGroups: Array(Set(current.compactMap(\.groupID))), on: connection)
+        let replaced = try BookingRows.select(
+            where: "request_id = ANY(\(current.compactMap(\.replaces))::text[])", on: connection)
+        return Set((members.values.joined() + replaced).filter(\.isErased).map(\.requestID)).sorted()
     }
 
     /// The numbers of the bookings that these bookings were requested to replace, directly or indirectly.
@@ -90,10 +113,9 @@ extension AddressMatches {
     }
 
     /// Selects the current and former addresses of the bookings that may contain the address.
-    private static func candidates(for address: ErasedAddress, after start: Int, upTo end: Int) -> PostgresStatement {
-        let first = PostgresBinding(.int(start + 1))
-        let last = PostgresBinding(.int(end))
-        let range: PostgresStatement = "BETWEEN \(first)::bigint AND \(last)::bigint"
+    private static func candidates(for address: ErasedAddress, whereNumber scope: PostgresStatement)
+        -> PostgresStatement
+    {
         // Only an invalid request is stored without an address.
         let isPartlyErased: PostgresStatement = """
             (email IS NULL AND problems IS NULL AND content_hash <> \(constant: StoredBooking.erasedHash))
@@ -101,13 +123,13 @@ extension AddressMatches {
         return """
             SELECT number, unnest(ARRAY[email, customer, confirmed_as ->> 'email']) AS address,
                 \(isPartlyErased) AS is_unfinished
-            FROM bookings WHERE number \(range) AND (\(address.mayMatch("email")) OR \(address.mayMatch("customer"))
+            FROM bookings WHERE number \(scope) AND (\(address.mayMatch("email")) OR \(address.mayMatch("customer"))
                 OR \(address.mayMatch("confirmed_as ->> 'email'")) OR \(isPartlyErased))
             UNION ALL
             SELECT booking_number, address, false FROM booking_changes,
                 unnest(ARRAY[details #>> '{before,email}', details #>> '{after,email}',
                     event::jsonb #>> '{before,email}', event::jsonb ->> 'email']) AS address
-            WHERE booking_number \(range) AND \(address.mayMatch("address"))
+            WHERE booking_number \(scope) AND \(address.mayMatch("address"))
             """
     }
 }

@@ -3,11 +3,12 @@ import CarameloPostgres
 import CarameloRuntime
 
 /// `customer.forget`: removes the personal data from a person's decided bookings, as the GDPR requires. Numbers,
-/// amounts and dates remain, so the booking statistics do not change.
+/// amounts and dates remain, so the booking statistics do not change. Without `force`, the passengers who have yet to
+/// fly are kept.
 ///
 /// Former addresses are not indexed, because erasures are rare and an index would slow down every booking. The command
-/// therefore scans the bookings in several steps. When it finds a booking, it waits for the earlier commands about that
-/// booking. A preview takes the same steps, but changes nothing.
+/// therefore scans the bookings in several steps, unless it names them. When it finds a booking, it waits for the
+/// earlier commands about that booking. A preview takes the same steps, but changes nothing.
 struct CustomerForgetCommand: OrderedCommand {
     static let route = RouteTable.routes.customerForget
     private static let commandsPerStep = 2_000
@@ -30,21 +31,21 @@ struct CustomerForgetCommand: OrderedCommand {
             if let earlier = try scanInbox(&progress, work.parser, on: connection) {
                 return .waits(.predecessor(earlier))
             }
-            if progress.lastCommand == nil,
-                let earlier = try scanBookings(&progress, at: work.state.now, on: connection)
-            {
-                return .waits(.predecessor(earlier))
+            if progress.lastCommand == nil {
+                let interruption =
+                    if let ids = message.requestIDs {
+                        try eraseSelection(ids, &progress, at: work.state.now, on: connection)
+                    } else {
+                        try scanBookings(&progress, at: work.state.now, on: connection)
+                    }
+                if let interruption { return interruption }
             }
             if !received.isPreview { try record(progress, on: connection) }
         }
         try ErasureProgress.store(progress, of: received, on: connection)
         guard progress.isFinished == true else { return .continues }
-        var erasure = CustomerForgotten(email: message.email, bookings: progress.bookings)
-        erasure.upcoming = progress.upcoming.ids
-        erasure.pending = progress.pending.ids
-        erasure.emptied = progress.emptied
         var result = CommandResult()
-        result.erasure = erasure
+        result.erasure = progress.message(for: message, by: received.author)
         return .done(result)
     }
 
@@ -67,6 +68,7 @@ struct CustomerForgetCommand: OrderedCommand {
         for entry in entries.reversed() {
             let edits = parser.parse(entry.delivery.withoutReply).valid?.edits ?? []
             let ids = edits.filter { address.matches($0.email) }.map(\.subject)
+                .filter { message.requestIDs?.contains($0) ?? true }
             if ids.isEmpty { continue }
             let decided = try BookingRows.select(
                 where: "request_id = ANY(\(ids)::text[]) AND status <> 'pending'", on: connection)
@@ -78,31 +80,76 @@ struct CustomerForgetCommand: OrderedCommand {
     }
 
     /// Erases the address in the next range of bookings.
-    /// - Returns: the number of a command that must take effect first, or nil.
+    /// - Returns: nil unless the command must wait.
     private func scanBookings(
         _ progress: inout ErasureProgress, at now: Timestamp, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> Int? {
+    ) throws(PostgresError) -> Execution? {
         let last = try connection.run(BookingNumbers.last)[0].int("number")
         let first =
             try connection.run(BookingNumbers.first(from: progress.lastBooking + 1))[0].optionalInt("number") ?? last
         let end = min(last, first - 1 + Self.bookingsPerStep)
+        let bounds = (PostgresBinding(.int(progress.lastBooking + 1)), PostgresBinding(.int(end)))
         let found = try AddressMatches.find(
-            address, after: progress.lastBooking, upTo: end, isLocking: !received.isPreview, on: connection)
-        let lookup = EarlierCommands.lookUp(
-            about: (found.current + found.former).flatMap(\.subjects), before: delivery.id, on: connection)
-        if let earlier = try EarlierCommands.found(by: lookup, on: connection).values.joined().max() { return earlier }
-
+            message, whereNumber: "BETWEEN \(bounds.0)::bigint AND \(bounds.1)::bigint", at: now, on: connection)
+        if let wait = try wait(forCommandsAbout: found.decided, on: connection) { return wait }
         progress.lastBooking = end
         progress.isFinished = end == last
-        progress.add(emptied: found.current.map(\.requestID))
-        progress.pending.add(found.pending.map(\.requestID))
-        progress.upcoming.add(
-            found.current.filter { $0.status == .confirmed && ($0.departsAt ?? now) > now }.map(\.requestID))
-        if !received.isPreview { try BookingErasure.erase(found, by: received.author, on: connection) }
+        try erase(found, &progress, on: connection)
         return nil
     }
 
-    /// Updates the audit record, and deletes the customer after the last step.
+    /// Erases the address in the bookings that the command names. A booking that is already erased is accepted, so that
+    /// the command can be repeated.
+    /// - Returns: nil unless the command must wait or is refused.
+    private func eraseSelection(
+        _ ids: [String], _ progress: inout ErasureProgress, at now: Timestamp,
+        on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Execution? {
+        let named = try BookingRows.select(where: "request_id = ANY(\(ids)::text[])", on: connection)
+        let numbers = PostgresBinding(.ints(named.map(\.number)))
+        let found = try AddressMatches.find(
+            message, whereNumber: "= ANY(\(numbers)::bigint[])", at: now, on: connection)
+        if let wait = try wait(forCommandsAbout: found.decided, on: connection) { return wait }
+        let erased = named.filter(\.isErased).map(\.requestID)
+        let valid = Set((found.decided + found.pending).map(\.requestID) + progress.pending.ids + erased)
+        if let id = ids.first(where: { !valid.contains($0) }) {
+            return .reply(.failed(.notFound, "no booking \(id) has this address"))
+        }
+        let matched = (found.decided + found.pending).map(\.number)
+        let others = try connection.run(
+            """
+            SELECT FROM bookings
+            WHERE \(.addressKey(of: "email")) = \(.addressKey(of: "\(message.email)::text"))
+                AND number <> ALL(\(matched)::bigint[]) LIMIT 1
+            """)
+        progress.isAddressShared = !others.isEmpty
+        progress.isFinished = true
+        progress.add(erasedBefore: erased)
+        try erase(found, &progress, on: connection)
+        return nil
+    }
+
+    /// - Returns: nil unless an earlier command about one of the bookings must take effect first.
+    private func wait(forCommandsAbout bookings: [StoredBooking], on connection: isolated PostgresConnection)
+        throws(PostgresError) -> Execution?
+    {
+        let lookup = EarlierCommands.lookUp(about: bookings.flatMap(\.subjects), before: delivery.id, on: connection)
+        return try EarlierCommands.found(by: lookup, on: connection).values.joined().max().map {
+            .waits(.predecessor($0))
+        }
+    }
+
+    private func erase(
+        _ found: AddressMatches, _ progress: inout ErasureProgress, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
+        progress.add(erasedBefore: try found.erasedRelatives(on: connection))
+        progress.add(emptied: found.current.map(\.requestID))
+        progress.pending.add(found.pending.map(\.requestID))
+        progress.upcoming.add(found.upcoming.map(\.requestID))
+        if !received.isPreview { try BookingErasure.erase(found, by: received.author, on: connection) }
+    }
+
+    /// Updates the audit record, and deletes the customer after the last step unless bookings keep the address.
     private func record(_ progress: ErasureProgress, on connection: isolated PostgresConnection) throws(PostgresError) {
         try connection.run(
             """
@@ -110,7 +157,8 @@ struct CustomerForgetCommand: OrderedCommand {
             VALUES (\(progress.record)::uuid, \(received.author), \(progress.bookings), \(progress.lastBooking))
             ON CONFLICT (command) DO UPDATE SET bookings = excluded.bookings, up_to = excluded.up_to
             """)
-        guard progress.isFinished == true else { return }
+        let keepsUpcoming = message.force != true && !progress.upcoming.ids.isEmpty
+        guard progress.isFinished == true, !keepsUpcoming, progress.isAddressShared != true else { return }
         // A booking that an earlier step left as pending may be confirmed now. Its points stay until it is erased.
         let remaining = try BookingRows.select(
             where: "request_id = ANY(\(progress.pending.ids)::text[])", on: connection)

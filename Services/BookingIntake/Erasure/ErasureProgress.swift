@@ -15,8 +15,10 @@ struct ErasureProgress: Codable {
 
         private(set) var ids: [String] = []
 
+        var isFull: Bool { ids.count >= Self.limit }
+
         mutating func add(_ more: [String]) {
-            for id in more where ids.count < Self.limit && !ids.contains(id) { ids.append(id) }
+            for id in more where !isFull && !ids.contains(id) { ids.append(id) }
         }
     }
 
@@ -29,7 +31,7 @@ struct ErasureProgress: Codable {
     var lastBooking = 0
     /// The number of erased bookings.
     var bookings = 0
-    /// The erased bookings that are confirmed for a future flight.
+    /// The bookings that are confirmed for a future flight. They are erased only with `force`.
     var upcoming = List()
     /// The bookings that could not be erased, because they are not decided yet.
     var pending = List()
@@ -37,19 +39,48 @@ struct ErasureProgress: Codable {
     /// release 0.4 did not store them.
     private(set) var emptied: [String]?
     var isFinished: Bool?
+    /// The request ids of related bookings that were erased before.
+    private(set) var erasedBefore: [String]?
+    /// Whether bookings outside the command's `request_ids` have the address.
+    var isAddressShared: Bool?
 
-    /// The space that remains for ``emptied`` in a message with both other lists.
+    /// The space that remains for ``emptied`` and ``erasedBefore`` in a message with both other lists.
     private static let maxEmptiedBytes = 21_000
+    private static let maxErasedBeforeBytes = 5_000
 
     /// Counts erased bookings. Only the most recent ids are kept, because these bookings are the most likely to have
     /// dead letters.
     mutating func add(emptied ids: [String]) {
         bookings += ids.count
-        var kept = ((emptied ?? []) + ids)[...]
+        emptied = Self.last(of: (emptied ?? []) + ids, bytes: Self.maxEmptiedBytes)
+    }
+
+    mutating func add(erasedBefore ids: [String]) {
+        let new = ids.filter { emptied?.contains($0) != true }
+        if !new.isEmpty { erasedBefore = Self.last(of: (erasedBefore ?? []) + new, bytes: Self.maxErasedBeforeBytes) }
+    }
+
+    /// The message with which dead-letter continues a finished erasure.
+    func message(for command: CustomerForget, by author: String) -> CustomerForgotten {
+        var message = CustomerForgotten(email: command.email, bookings: bookings)
+        message.upcoming = upcoming.ids
+        message.pending = pending.ids
+        message.emptied = emptied
+        message.erasedBefore = erasedBefore
+        message.by = author
+        message.isPreview = command.preview
+        message.isForced = command.force
+        let keepsUnlisted = pending.isFull || upcoming.isFull && command.force != true
+        message.isAddressShared = isAddressShared == true || keepsUnlisted ? true : nil
+        return message
+    }
+
+    private static func last(of ids: [String], bytes limit: Int) -> [String] {
+        var kept = ids[...]
         // In JSON each id has two quotes and a comma.
         var size = kept.reduce(0) { $0 + $1.utf8.count + 3 }
-        while size > Self.maxEmptiedBytes { size -= kept.removeFirst().utf8.count + 3 }
-        emptied = Array(kept)
+        while size > limit { size -= kept.removeFirst().utf8.count + 3 }
+        return Array(kept)
     }
 }
 

@@ -2,7 +2,7 @@ import CarameloContract
 
 /// The reply to `customer.forget`: a `CommandReply` whose lists are truncated to fit into a message.
 struct ErasureReply: Encodable {
-    static let maxLetters = 1_000
+    static let maxLetters = 500
     private static let maxBookings = 200
 
     private let reply: CommandReply
@@ -11,14 +11,17 @@ struct ErasureReply: Encodable {
 
     private enum CodingKeys: CodingKey { case cut }
 
-    init(_ person: CustomerForgotten, letters: [LetterID]) {
+    init(_ person: CustomerForgotten, purged: Int, letters: [LetterID]) {
         var reply = CommandReply.forgotten(
             bookings: person.bookings, letters: letters.prefix(Self.maxLetters).map(\.description).sorted())
         reply.upcoming = person.upcoming.map { Array($0.prefix(Self.maxBookings)) }
         reply.pending = person.pending.map { Array($0.prefix(Self.maxBookings)) }
+        reply.requestIDs = person.emptied ?? []
+        reply.purged = purged
         self.reply = reply
         let lacksBookings = person.emptied.map { $0.count < person.bookings } ?? false
         if letters.count > Self.maxLetters || lacksBookings { cut.append("letters") }
+        if lacksBookings { cut.append("request_ids") }
         if reply.upcoming != person.upcoming { cut.append("upcoming") }
         if reply.pending != person.pending { cut.append("pending") }
     }

@@ -3,57 +3,80 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Performs the last step of `customer.forget`: replies with the letters that contain the person's address, or that
-/// mention a booking whose personal data was erased.
+/// Performs the last step of `customer.forget`: runs a ``LetterErasure``, and sends the reply.
 ///
 /// A search reads the whole store, so it runs in the background on its own connection and does not delay other
-/// operations. If the process exits during a search, no reply is sent and the sender repeats the command.
+/// operations. If the process exits during a search, no reply is sent and the sender repeats the command. An erasure
+/// without `reply_to` instead stays in a durable queue until its search is complete.
 final class ErasureSearch: Sendable {
-    private let api: LetterAPI
-    private let fetcher: RecordFetcher
-    private let waiting = Locked<[Received<CustomerForgotten>]>([])
+    private typealias Request = (erasure: CustomerForgotten, delivery: Delivery)
+
+    private let letters: LetterErasure
+    private let waiting = Locked<[Request]>([])
+    /// Whether the search is complete, for each erasure from the durable queue that has begun here, by message id.
+    private let isComplete = Locked<[String?: Bool]>([:])
     private let arrivals = Signal()
 
     private static let maxWaiting = 1_000
-    /// How long a search waits while the store is unavailable, for example during a compaction.
-    private static let storeTimeout = Duration.seconds(120)
     private static let unavailable = CommandReply.failed(
-        .unavailable, "the bookings were processed, but the dead letters can't be searched now: try again")
+        .unavailable, "the bookings were processed, but the dead letters can't be purged now: try again")
 
     init(_ api: LetterAPI) {
-        self.api = api
-        fetcher = RecordFetcher(addresses: api.service.settings.broker, log: api.log)
+        letters = LetterErasure(api: api, fetcher: RecordFetcher(addresses: api.service.settings.broker, log: api.log))
     }
 
-    var handler: Handler { Handler(\.customerForgotten) { [self] received in enqueue(received) } }
-
-    private func enqueue(_ received: Received<CustomerForgotten>) -> Disposition {
-        guard received.delivery.message.replyTo?.isEmpty == false else { return .done() }
-        guard waiting.withLock({ $0.count }) < Self.maxWaiting else {
-            return Self.reply(Self.unavailable, to: received)
+    /// Handles the erasures whose senders wait for a reply.
+    var handler: Handler {
+        Handler(\.customerForgotten) { [self] received in
+            let delivery = received.delivery
+            if delivery.message.replyTo?.isEmpty != false || enqueue((received.message, delivery)) { return .done() }
+            return Self.reply(Self.unavailable, to: delivery)
         }
-        waiting.withLock { $0.append(received) }
+    }
+
+    /// Handles an erasure from the durable queue, to which the message returns until its search is complete.
+    func handle(durable delivery: Delivery) throws -> Disposition {
+        let erasure = try JSON.decode(CustomerForgotten.self, from: delivery.body)
+        let id = delivery.message.messageID
+        return isComplete.withLock { isComplete in
+            if isComplete[id] == true {
+                isComplete[id] = nil
+                return .done()
+            }
+            if isComplete[id] == nil, enqueue((erasure, delivery)) { isComplete[id] = false }
+            return .setAside
+        }
+    }
+
+    /// - Returns: false if too many requests are waiting.
+    private func enqueue(_ request: Request) -> Bool {
+        guard waiting.withLock({ $0.count }) < Self.maxWaiting else { return false }
+        waiting.withLock { $0.append(request) }
         arrivals.wake()
-        return .done()
+        return true
     }
 
     /// Returns the background job that runs the searches. Each arriving request wakes the job.
     func job(_ broker: some StoreBroker) -> BackgroundJob {
         let idleInterval = Duration.seconds(60)
         return BackgroundJob("erasure search", retryDelay: idleInterval, wokenBy: arrivals) {
-            await self.replyToWaiting(broker)
+            await self.completeWaiting(broker)
             return .after(idleInterval)
         }
     }
 
-    private func replyToWaiting(_ broker: some StoreBroker) async {
+    private func completeWaiting(_ broker: some StoreBroker) async {
         while let requests = takeNext() {
-            let person = requests[0].message
-            let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
+            let reply = try? await letters.complete(requests[0].erasure)
             if Task.isCancelled { return }
-            let dispositions = requests.map { request -> (Delivery, Disposition) in
-                guard let letters else { return (request.delivery, Self.reply(Self.unavailable, to: request)) }
-                return (request.delivery, Self.reply(ErasureReply(request.message, letters: letters), to: request))
+            var dispositions: [(Delivery, Disposition)] = []
+            for (_, delivery) in requests {
+                if delivery.message.replyTo == nil {
+                    isComplete.withLock { $0[delivery.message.messageID] = reply == nil ? nil : true }
+                } else {
+                    let disposition = reply.map { Self.reply($0, to: delivery) }
+                    dispositions.append((delivery, disposition ?? Self.reply(Self.unavailable, to: delivery)))
+                }
             }
             try? await broker.conclude(dispositions, from: QueueName.letterOperations)
         }
@@ -61,11 +84,11 @@ final class ErasureSearch: Sendable {
 
     /// Dequeues the oldest request, together with all requests for the same search. Such duplicates occur because a
     /// sender repeats its command until it receives a reply.
-    private func takeNext() -> [Received<CustomerForgotten>]? {
+    private func takeNext() -> [Request]? {
         waiting.withLock { waiting in
-            guard let first = waiting.first?.message else { return nil }
-            func isSame(_ other: Received<CustomerForgotten>) -> Bool {
-                other.message.email.utf8.elementsEqual(first.email.utf8) && other.message.emptied == first.emptied
+            guard let first = waiting.first?.erasure else { return nil }
+            func isSame(_ other: Request) -> Bool {
+                other.erasure.email.utf8.elementsEqual(first.email.utf8) && other.erasure == first
             }
             let requests = waiting.filter(isSame)
             waiting.removeAll(where: isSame)
@@ -73,43 +96,7 @@ final class ErasureSearch: Sendable {
         }
     }
 
-    private static func reply(_ body: some Encodable, to received: Received<CustomerForgotten>) -> Disposition {
-        .done(replies: Reply.to(received.delivery, body, asked: RoutingKey.customerForget))
-    }
-
-    /// Returns the letters that mention a person, oldest first. The search stops once it has found more letters than
-    /// fit into a reply.
-    private func letters(about person: PersonMatcher) async throws -> [LetterID] {
-        try await retryingWhileUnavailable { try await api.catchUp() }
-        var found: [LetterID] = []
-        var next: Int? = 0
-        while let position = next, found.count <= ErasureReply.maxLetters {
-            let (letters, messages, following) = try await retryingWhileUnavailable {
-                let chunk = try api.log.withState { $0.versions(from: position) }
-                let messages = try await fetcher.messages(at: chunk.letters.flatMap(\.records))
-                return (chunk.letters, messages, chunk.next)
-            }
-            for letter in letters {
-                let matches =
-                    letter.texts.contains { person.occurs(in: Array($0.utf8)) }
-                    || letter.records.compactMap { messages[$0] }.contains { person.occurs(in: $0) }
-                if matches { found.append(letter.id) }
-                await Task.yield()
-            }
-            next = following
-        }
-        return found
-    }
-
-    private func retryingWhileUnavailable<Value>(_ read: () async throws -> Value) async throws -> Value {
-        let deadline = ContinuousClock.now + Self.storeTimeout
-        while true {
-            try Task.checkCancellation()
-            do {
-                return try await read()
-            } catch is DependencyUnavailable where .now < deadline {
-                try await Task.sleep(for: .milliseconds(500))
-            }
-        }
+    private static func reply(_ body: some Encodable, to delivery: Delivery) -> Disposition {
+        .done(replies: Reply.to(delivery, body, asked: RoutingKey.customerForget))
     }
 }

@@ -17,7 +17,7 @@ struct PersonMatcher: Sendable {
     init(_ email: String, bookings requestIDs: [String] = []) {
         address = Array(email.lowercased().utf8)
         bookings = BookingMentions(of: requestIDs)
-        minLength = requestIDs.map { "requestid=\($0)".utf8.count }.reduce(address.count, min)
+        minLength = requestIDs.map { "requestid=\($0)".utf8.count }.reduce(email.isEmpty ? .max : address.count, min)
     }
 
     /// Whether the body, a property or a header matches.
@@ -27,8 +27,42 @@ struct PersonMatcher: Sendable {
     }
 
     func occurs(in bytes: [UInt8]) -> Bool {
-        var budget = Self.maxBytes
-        return occurs(in: bytes, depth: 0, &budget)
+        anyLayer(of: bytes) { layer in
+            !address.isEmpty && layer.contains(UInt8(ascii: "@")) && hasLiteralAddress(in: layer)
+                || bookings.occur(inBody: layer)
+        }
+    }
+
+    /// Whether a body has a request id that is not among the person's bookings.
+    func hasOtherBooking(in body: [UInt8]) -> Bool {
+        anyLayer(of: body) { !hasEscapes($0) && bookings.othersOccur(inBody: $0) }
+    }
+
+    /// Whether a body has another e-mail address. Layers that need further decoding are skipped, because they may show
+    /// a fragment of the person's own address.
+    func hasOtherAddress(in body: [UInt8]) -> Bool {
+        anyLayer(of: body) { layer in
+            guard let decoded = String(validating: layer, as: UTF8.self), !hasEscapes(layer) else { return false }
+            let text = Array(decoded.lowercased().utf8)
+            let localPartSize = address.firstIndex(of: UInt8(ascii: "@")) ?? 0
+            return text.indices.contains { index in
+                Self.isAddress(around: index, in: text) && !hasAddress(at: index - localPartSize, in: text)
+            }
+        }
+    }
+
+    private func hasEscapes(_ layer: [UInt8]) -> Bool { !Decoding.jsonEscapes.contents(of: layer, atLeast: 0).isEmpty }
+
+    /// Whether the byte at an index is the `@` of something like an address. Its domain has a dot or ends a quoted
+    /// string, which also covers mistyped addresses, and is improbable in binary data.
+    private static func isAddress(around index: Int, in text: [UInt8]) -> Bool {
+        func isPart(_ byte: UInt8) -> Bool { byte > UInt8(ascii: " ") && !#""@<>\"#.utf8.contains(byte) }
+        guard text[index] == UInt8(ascii: "@"), index > 0, isPart(text[index - 1]) else { return false }
+        let domain = text[(index + 1)...].prefix(254).prefix(while: isPart)
+        let start = text[..<index].suffix(254).last { !isPart($0) }
+        let isQuoted = start == UInt8(ascii: "\"") && text[domain.endIndex...].first == start
+        return !domain.isEmpty && isQuoted
+            || String(decoding: domain, as: UTF8.self).prefixMatch(of: /[\w\-]+\.\w\w/) != nil
     }
 
     private func occurs(inHeader value: AMQPValue) -> Bool {
@@ -41,35 +75,34 @@ struct PersonMatcher: Sendable {
         }
     }
 
-    private func occurs(in bytes: [UInt8], depth: Int, _ budget: inout Int) -> Bool {
-        guard bytes.count >= minLength, budget > 0 else { return false }
-        budget -= bytes.count
-        if !address.isEmpty, bytes.contains(UInt8(ascii: "@")), hasLiteralAddress(in: bytes) { return true }
-        if bookings.occur(inBody: bytes) { return true }
-        guard depth < Self.maxDepth else { return false }
-        for decoding in Decoding.allCases {
-            for contents in decoding.contents(of: bytes, atLeast: minLength) {
-                if occurs(in: contents, depth: depth + 1, &budget) { return true }
-            }
+    /// Whether the bytes, or any result of decoding them, meet a condition.
+    private func anyLayer(of bytes: [UInt8], satisfies condition: ([UInt8]) -> Bool) -> Bool {
+        var budget = Self.maxBytes
+        func search(_ layer: [UInt8], depth: Int) -> Bool {
+            guard layer.count >= minLength, budget > 0 else { return false }
+            budget -= layer.count
+            if condition(layer) { return true }
+            return depth < Self.maxDepth
+                && Decoding.allCases.contains { decoding in
+                    decoding.contents(of: layer, atLeast: minLength).contains { search($0, depth: depth + 1) }
+                }
         }
-        return false
+        return search(bytes, depth: 0)
     }
 
     /// Whether the complete address occurs in the bytes when they are read as UTF-8, without further decoding.
     private func hasLiteralAddress(in bytes: [UInt8]) -> Bool {
         let text = Array(String(decoding: bytes, as: UTF8.self).lowercased().utf8)
-        var start = 0
-        while start + address.count <= text.count {
-            let end = start + address.count
-            if text[start] == address[0], text[start..<end].elementsEqual(address) {
-                // Two scalars have at most 8 bytes.
-                let before = String(decoding: text[..<start].suffix(8), as: UTF8.self).unicodeScalars
-                let after = String(decoding: text[end...].prefix(8), as: UTF8.self).unicodeScalars
-                if Self.isWhole(between: Array(before.reversed()), and: Array(after)) { return true }
-            }
-            start += 1
-        }
-        return false
+        return text.indices.contains { text[$0] == address[0] && hasAddress(at: $0, in: text) }
+    }
+
+    /// Whether the complete address begins at an index of a text in lower case.
+    private func hasAddress(at start: Int, in text: [UInt8]) -> Bool {
+        guard start >= 0, text[start...].starts(with: address) else { return false }
+        // Two scalars have at most 8 bytes.
+        let before = String(decoding: text[..<start].suffix(8), as: UTF8.self).unicodeScalars
+        let after = String(decoding: text[(start + address.count)...].prefix(8), as: UTF8.self).unicodeScalars
+        return Self.isWhole(between: Array(before.reversed()), and: Array(after))
     }
 
     /// Whether a match is a complete address instead of a part of a longer address. `before` and `after` are the

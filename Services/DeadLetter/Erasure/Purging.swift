@@ -11,17 +11,26 @@ extension LetterAPI {
     func purge(_ request: LetterQuestion, _ id: String) async throws -> LetterAction {
         try await catchUp()
         let author = try author(of: request, id)
-        guard let reason = request.why else { throw Self.missing("why") }
+        guard request.why != nil else { throw Self.missing("why") }
         guard request.selection.ids != nil else { throw Self.missing("ids") }
         let ids = try await letters(request.selection)
         if ids.isEmpty { throw CommandReply.failed(.notFound, "there is no such letter") }
-        let outcome = try await append(
-            .action(.discard, author, [LogRecord.Field.isPurge: .bool(true)], body: LetterID.pack(ids)))
-        if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "all selected letters are being replayed") }
+        let count = try await purge(ids, by: author)
+        if count == 0 { throw CommandReply.failed(.wrongState, "all selected letters are being replayed") }
+        return LetterAction(action: id, letters: count, purged: true)
+    }
+
+    /// Marks the letters for deletion, unless they are being replayed.
+    /// - Returns: the number of marked letters.
+    func purge(_ ids: [LetterID], by author: Author) async throws -> Int {
+        let count = try await append(
+            .action(.discard, author, [LogRecord.Field.isPurge: .bool(true)], body: LetterID.pack(ids))
+        ).affected
+        if count == 0 { return 0 }
         // The history is deleted with the letters, so this log line is the only trace of the purge.
         service.logger.notice(
-            "letters purged", metadata: ["letters": "\(outcome.affected)", "by": "\(author.by)", "why": "\(reason)"])
-        return LetterAction(action: id, letters: outcome.affected, purged: true)
+            "letters purged", metadata: ["letters": "\(count)", "by": "\(author.by)", "why": "\(author.reason ?? "")"])
+        return count
     }
 }
 

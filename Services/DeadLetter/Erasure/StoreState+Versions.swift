@@ -4,6 +4,9 @@ extension StoreState {
     /// All stored data of a letter that an erasure has to search.
     struct Versions: Sendable {
         let id: LetterID
+        let routingKey: String
+        /// Whether the letter is being replayed, and therefore cannot be purged.
+        let isReplaying: Bool
         /// The log positions of the letter's first and latest deliveries and of all its edits, including undone edits.
         let records: Set<Int>
         /// The letter's error texts, and the reasons in its history.
@@ -30,7 +33,7 @@ extension StoreState {
             let line = line(index)
             found.append(
                 Versions(
-                    id: entry.id,
+                    id: entry.id, routingKey: line.routingKey, isReplaying: entry.status == .replaying,
                     records: Set([entry.original, entry.message, entry.bodyRecord] + edits.map(\.record)),
                     texts: [line.detail, line.firstError ?? ""] + history.compactMap(\.reason)))
             size += Int(entry.originalSize) + Int(entry.bodySize) + edits.reduce(0) { $0 + Int($1.size) }

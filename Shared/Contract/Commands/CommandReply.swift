@@ -24,10 +24,14 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public package(set) var moreBrokenTrips: Int?
     /// The number of bookings that `customer.forget` has erased; nil for other commands.
     public private(set) var bookings: Int?
-    /// For `customer.forget`, the ids of the dead letters that concern the erased bookings or still contain the
-    /// address.
+    /// For `customer.forget`, the request ids of the erased bookings; only the newest if not all fit into the reply.
+    public package(set) var requestIDs: [String]?
+    /// The number of dead letters that `customer.forget` has purged; nil for other commands.
+    public package(set) var purged: Int?
+    /// For `customer.forget`, the ids of the person's dead letters that stay, because they also concern other people.
     public private(set) var letters: [String]?
-    /// For `customer.forget`, the request ids of the erased bookings whose flights have not departed.
+    /// For `customer.forget`, the request ids of the confirmed bookings whose flights have not departed. They were
+    /// erased only if the command had `force`.
     public package(set) var upcoming: [String]?
     /// For `customer.forget`, the request ids of the pending bookings, which were not erased. Send the command again
     /// later.
@@ -50,8 +54,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         return reply
     }
 
-    /// Returns a successful reply to `customer.forget`, with the number of erased bookings and the ids of the related
-    /// dead letters.
+    /// Returns a successful reply to `customer.forget`, with the number of erased bookings and the ids of the dead
+    /// letters that stay.
     public static func forgotten(bookings: Int, letters: [String]) -> CommandReply {
         var reply = done
         reply.bookings = bookings
@@ -91,6 +95,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     private enum CodingKeys: String, CodingKey {
         case ok, superseded, code
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
+        case purged
+        case requestIDs = "request_ids"
         case seatsHeld = "seats_held"
         case replacedBy = "replaced_by"
         case brokenTrips = "broken_trips"

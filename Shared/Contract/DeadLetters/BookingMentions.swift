@@ -26,13 +26,21 @@ package struct BookingMentions: Sendable {
     /// parsing, because the body may be malformed.
     package func occur(inBody body: [UInt8]) -> Bool {
         if requestIDs.isEmpty { return false }
-        return body.split { !Contract.isOfID($0) }.contains { word in
-            guard requestIDs.contains(word) else { return false }
-            let before = body[..<word.startIndex].suffix(Self.maxListSize)
-            if Self.ends(before, with: "requestid") || Self.ends(before, with: "replaces") { return true }
-            guard let bracket = before.lastIndex(where: "[]".utf8.contains) else { return false }
-            return before[bracket] == UInt8(ascii: "[") && Self.ends(before[..<bracket], with: "requestids")
+        return body.split { !Contract.isOfID($0) }.contains { requestIDs.contains($0) && Self.isID($0, in: body) }
+    }
+
+    /// Whether a body has any other id in these fields.
+    package func othersOccur(inBody body: [UInt8]) -> Bool {
+        body.split { !Contract.isOfID($0) }.contains { word in
+            !requestIDs.contains(word) && !word.elementsEqual("null".utf8) && Self.isID(word, in: body)
         }
+    }
+
+    private static func isID(_ word: ArraySlice<UInt8>, in body: [UInt8]) -> Bool {
+        let before = body[..<word.startIndex].suffix(maxListSize)
+        if ends(before, with: "requestid") || ends(before, with: "replaces") { return true }
+        guard let bracket = before.lastIndex(where: "[]".utf8.contains) else { return false }
+        return before[bracket] == UInt8(ascii: "[") && ends(before[..<bracket], with: "requestids")
     }
 
     /// Whether a text ends with a key, in any spelling and with any punctuation.

@@ -10,7 +10,7 @@ package struct InternalRoutes: Sendable {
         .command, RoutingKey.customerForgotten, CustomerForgotten.decodeInRange, to: QueueName.letterOperations,
         documentation: .init(
             title: "Personal data erased",
-            summary: "From booking-intake to dead-letter: find the person's letters and reply to `customer.forget`."))
+            summary: "From booking-intake to dead-letter: purge the person's letters and reply to `customer.forget`."))
 
     package let mailRequested = TypedRoute(
         .command, RoutingKey.mailRequested, MailRequest.decodeInRange, to: QueueName.resends,

@@ -68,7 +68,7 @@ package enum QueueName {
     package static let deadLetterStore = "dead-letter.store"
     /// The queue for the queries and commands about dead letters.
     package static let letterOperations = "dead-letter.operations"
-    /// The queue whose messages trigger the next step of each running replay.
+    /// The queue for the next step of each running replay, and for the erasures whose senders expect no reply.
     package static let letterReplays = "dead-letter.replays"
 
     /// Returns the queue for a service's health queries.

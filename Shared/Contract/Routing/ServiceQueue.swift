@@ -85,7 +85,7 @@ package struct ServiceQueue: Sendable {
         ServiceQueue(QueueName.letterOperations, .query, "Queries and commands about dead letters."),
         ServiceQueue(
             QueueName.letterReplays, .unguarded,
-            "Each message triggers the next step of a replay. The queue has no bindings."),
+            "The next steps of replays, and the erasures that have no `reply_to`. The queue has no bindings."),
     ]
 
     private static let healthQueues = HealthReporter.allCases.map {

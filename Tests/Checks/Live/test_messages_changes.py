@@ -27,8 +27,9 @@ def test_life_of_a_booking(client):
     client.assert_answer("query.quote", late, reason="flight_cancelled")
     client.assert_answer("booking.request", late, status="rejected", reason="flight_cancelled")
     person, upcoming = {"email": f"{client.run_id}.moved@example.com"}, [booking["request_id"]]
-    client.assert_answer("customer.forget", {**person, "preview": True}, ok=True, bookings=1, upcoming=upcoming)
-    client.assert_answer("customer.forget", person, ok=True, bookings=1, upcoming=upcoming)
+    client.assert_answer("customer.forget", {**person, "preview": True}, ok=True, bookings=0, upcoming=upcoming)
+    client.assert_refused("customer.forget", {**person, "request_ids": [client.name("unknown")]}, "not_found")
+    client.assert_answer("customer.forget", {**person, "request_ids": upcoming, "force": True}, ok=True, bookings=1, upcoming=upcoming)
     client.assert_refused("booking.resend", booking, "erased")
     steps = [step["step"] for step in client.ask("query.history", booking).get("steps", [])]
     assert {"changed", "erased"} <= set(steps)

@@ -27,15 +27,59 @@ struct ErasureTests {
             try await intake.handle(requests[4].message)
 
             let preview = try await intake.forget("ana@example.com", preview: true)
-            #expect(preview.bookings == 4 && preview.pending == [requests[4].id])
+            #expect(preview.bookings == 2 && preview.pending == [requests[4].id])
             #expect(preview.upcoming == [requests[0].id, requests[3].id])
             for rows in ["forgotten", "erasures", "bookings WHERE email IS NULL", "customers WHERE bookings <> 3"] {
                 #expect(try await intake.selectInt("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
             }
-            #expect(try await intake.forget("ana@example.com") == preview)
-            #expect(try await intake.selectInt("SELECT bookings FROM forgotten") == 4)
+            var erasure = try await intake.forget("ana@example.com")
+            erasure.isPreview = true
+            #expect(erasure == preview)
+            #expect(try await intake.selectInt("SELECT bookings FROM forgotten") == 2)
             #expect(
-                try await intake.selectInt("SELECT count(erased_by) FROM bookings WHERE erased_at IS NOT NULL") == 4)
+                try await intake.selectInt("SELECT count(erased_by) FROM bookings WHERE erased_at IS NOT NULL") == 2)
+        }
+    }
+
+    @Test("passengers who have yet to fly keep their data and their points, unless the command has force")
+    func upcoming() async throws {
+        try await Intake.with { intake in
+            try await intake.bookFamily()
+            try await intake.depart("out")
+            let first = try await intake.forget("ana@example.com")
+            #expect(
+                Set(first.emptied ?? []) == Set(Family.outward) && Set(first.upcoming ?? []) == Set(Family.homeward))
+            #expect(try await intake.trip().filter { $0.email != nil }.map(\.requestID).sorted() == Family.homeward)
+            #expect(try await intake.selectInt("SELECT count(*) FROM customers") == 1)
+
+            let forced = try await intake.forget("ana@example.com") { $0.force = true }
+            #expect(forced.bookings == 2 && forced.upcoming == first.upcoming && forced.erasedBefore == Family.outward)
+            #expect(try await intake.tables(containing: "ana@") == 0)
+        }
+    }
+
+    @Test("request_ids erases only these bookings, and refuses a booking with another address")
+    func selection() async throws {
+        try await Intake.with { intake in
+            let requests = ["agency@example.com", "Agency@example.com", "luis@example.com"].map { request($0) }
+            for request in requests { try await intake.book(request) }
+            func forget(_ ids: String...) async throws -> CustomerForgotten {
+                try await intake.forget("agency@example.com") { $0.requestIDs = ids }
+            }
+            for id in [requests[2].id, "unknown"] {
+                let body = #"{"email": "agency@example.com", "request_ids": ["\#(requests[0].id)", "\#(id)"]}"#
+                #expect(try await intake.ask("customer.forget", body).code == .notFound)
+            }
+            #expect(try await intake.selectInt("SELECT count(email) FROM bookings") == 3)
+
+            let first = try await forget(requests[0].id)
+            #expect(first.emptied == [requests[0].id] && first.isAddressShared == true)
+            #expect(try await intake.booking(requests[1]).passengerName == requests[1].name)
+            #expect(try await intake.selectInt("SELECT count(*) FROM customers") == 2)
+
+            let last = try await forget(requests[0].id, requests[1].id)
+            #expect(last.bookings == 1 && last.erasedBefore == [requests[0].id] && last.isAddressShared == nil)
+            #expect(try await intake.tables(containing: "agency@") == 0)
         }
     }
 
@@ -201,10 +245,10 @@ struct ErasureTests {
         progress.add(emptied: ids)
         progress.pending.add(ids)
         let escaped = String(repeating: "\u{1}", count: 254)
-        var person = CustomerForgotten(email: escaped, bookings: 1_000)
-        (person.upcoming, person.pending, person.emptied) = (
-            progress.pending.ids, progress.pending.ids, progress.emptied
-        )
+        progress.upcoming.add(ids)
+        progress.add(erasedBefore: ids)
+        let person = progress.message(for: CustomerForget(email: escaped), by: ids[0] + " (unverified)")
+        #expect(person.isAddressShared == true)
         #expect(progress.bookings == 1_000 && progress.emptied?.last == ids.last)
         #expect(JSON.encode(person).count <= Contract.maximumBodySize)
     }
@@ -230,9 +274,12 @@ extension SampleRequest {
 
 extension Intake {
     /// Erases an address, and returns the result that is sent to dead-letter.
-    fileprivate func forget(_ email: String, preview: Bool? = nil) async throws -> CustomerForgotten {
-        let command = SampleMessage("customer.forget", JSON.encode(CustomerForget(email: email, preview: preview)))
-        let disposition = try await handle(command)
+    fileprivate func forget(_ email: String, preview: Bool? = nil, edit: (inout CustomerForget) -> Void = { _ in })
+        async throws -> CustomerForgotten
+    {
+        var command = CustomerForget(email: email, preview: preview)
+        edit(&command)
+        let disposition = try await handle(SampleMessage("customer.forget", JSON.encode(command)))
         let sent = try disposition.messages.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
         return try #require(sent.first, "\(disposition)")
     }

@@ -70,7 +70,7 @@ struct FreedSeatTests {
             let ana = try await fill(["A"], in: intake)[0]
             try await delay(ana.command("booking.change", #""email": "new@example.com""#), in: intake)
             let erasures = ["other", "new"].map {
-                SampleMessage("customer.forget", #"{"email": "\#($0)@example.com"}"#)
+                SampleMessage("customer.forget", #"{"email": "\#($0)@example.com", "force": true}"#)
             }
             #expect(try await intake.handle(erasures).map(\.isStored) == [false, true])
             try await intake.ageInbox()

@@ -39,7 +39,8 @@ struct ReplacementTests {
             try await intake.exchange(Family.exchange(["ana-out"], to: "out"))
             try await intake.exchange(Family.exchange(["ana-out2"], to: "out") { $0.email = "new@example.com" })
             try await intake.exchange(Family.exchange(["teo-out"], to: "none") { $0.email = "new@example.com" })
-            _ = try await intake.handle(SampleMessage("customer.forget", Array(#"{"email": "new@example.com"}"#.utf8)))
+            _ = try await intake.handle(
+                SampleMessage("customer.forget", Array(#"{"email": "new@example.com", "force": true}"#.utf8)))
             // A rejected request names the trip for which it was meant.
             let trip = try await intake.trip(TripQuery(requestID: "teo-out2"))
             #expect(trip.filter { $0.passengerName == nil }.map(\.requestID) == ["ana-out", "ana-out2", "ana-out22"])

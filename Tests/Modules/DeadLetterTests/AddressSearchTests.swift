@@ -122,18 +122,20 @@ struct AddressSearchTests {
     @Test("truncates the lists of a reply to fit into a message, and names the truncated lists")
     func cut() throws {
         let ids = (1000..<1250).map { String(repeating: "x", count: 60) + "\($0)" }
-        var person = CustomerForgotten(email: "ana@example.com", bookings: 250)
+        var person = CustomerForgotten(email: "ana@example.com", bookings: 313)
+        person.emptied = ids + ids.prefix(63)
         person.upcoming = ids
         person.pending = ids
-        let long = try JSON.object(JSON.encode(ErasureReply(person, letters: (0..<1_500).map { LetterID(bits: $0) })))
+        let long = try JSON.object(
+            JSON.encode(ErasureReply(person, purged: 0, letters: (0..<1_500).map { LetterID(bits: $0) })))
         #expect(long["cut"]?.array?.compactMap(\.string) == ["letters", "upcoming", "pending"])
         person.upcoming = []
         person.pending = ["r-1"]
-        let short = try JSON.object(JSON.encode(ErasureReply(person, letters: [])))
+        let short = try JSON.object(JSON.encode(ErasureReply(person, purged: 0, letters: [])))
         #expect(short["cut"] == nil && short["pending"]?.array?.count == 1 && short["upcoming"]?.array?.count == 0)
         person.emptied = ["r-2"]
-        let partial = try JSON.object(JSON.encode(ErasureReply(person, letters: [])))
-        #expect(partial["cut"]?.array?.compactMap(\.string) == ["letters"])
+        let partial = try JSON.object(JSON.encode(ErasureReply(person, purged: 0, letters: [])))
+        #expect(partial["cut"]?.array?.compactMap(\.string) == ["letters", "request_ids"])
     }
 
     @Test(

@@ -22,8 +22,8 @@ struct CommandResult: Sendable {
     var exchange: ExchangeAnswer?
     /// Replies to the senders of other commands. Like all replies they are best-effort, and are therefore not stored.
     var replies: [Reply] = []
-    /// The result of `customer.forget`. It is sent to dead-letter, which adds the dead letters that contain the
-    /// address, and then replies to the sender.
+    /// The result of `customer.forget`. It is sent to dead-letter, which purges the person's dead letters, and
+    /// then replies to the sender.
     var erasure: CustomerForgotten?
     var failure: Failure?
 
@@ -122,8 +122,11 @@ extension CommandResult {
         }
         if let erasure {
             let replyTo = ReplyAddress(delivery)
-            messages.append(
-                .between(services: RoutingKey.customerForgotten, erasure, causedBy: delivery, replyTo: replyTo))
+            let forwarded = OutgoingMessage.between(
+                services: RoutingKey.customerForgotten, erasure, causedBy: delivery, replyTo: replyTo)
+            // The usual queue drops old messages, and only a sender that waits for a reply would notice.
+            let durable = OutgoingMessage(to: "", routingKey: QueueName.letterReplays, message: forwarded.message)
+            messages.append(replyTo == nil && erasure.isPreview != true ? durable : forwarded)
         }
         return .done(messages, replies: replies)
     }

@@ -201,7 +201,7 @@ struct AftersalesTests {
             later.email = request.email
             #expect(try await system.book(later).status == .confirmed)
             let reply = try await system.ask("customer.forget", #"{"email": "ANA@example.com"}"#)
-            #expect(reply.bookings == 2 && reply.letters?.count == 1)
+            #expect(reply.bookings == 2 && reply.purged == 1 && reply.letters == [])
             let booking = try await system.ask(
                 "query.booking", #"{"request_id": "\#(request.id)"}"#, as: BookingOutcome.self)
             #expect(booking.passengerName == nil && booking.email == nil && booking.totalPrice == request.price)

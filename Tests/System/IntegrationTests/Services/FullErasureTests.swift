@@ -35,20 +35,25 @@ struct FullErasureTests {
 
             let preview = try await system.command("forget \(address) --preview")
             #expect(
-                preview.contains("3 bookings would be") && preview.contains(/flying +Ana Quiroga +F1/), "\(preview)")
+                preview.contains("2 bookings would be") && preview.contains(/Ana Quiroga +F1 .* flying/), "\(preview)")
+            #expect(try await system.deadLetters().count == letters.count + 1)
+            let before = try await streams(system)
             let reply = try await system.ask("customer.forget", #"{"email": "\#(address.uppercased())"}"#)
-            #expect(reply.bookings == 3 && reply.upcoming == ["flying"])
+            #expect(reply.bookings == 2 && reply.upcoming == ["flying"])
             #expect(reply.pending?.sorted() == ["pending", "waiting"])
-            #expect(reply.letters == letters.sorted())
+            #expect(reply.letters == [] && reply.purged == letters.count)
+            #expect(try await system.deadLetters().map { $0["message_id"] as? String } == ["other"])
+            try await eventually("the stream with their bytes is deleted") {
+                try await !streams(system).isSuperset(of: before)
+            }
 
             try system.start("pricing")
             try await eventually("what waited is done") {
                 try await system.bookings("email = '\(address)' AND status = 'confirmed'") == 2
             }
-            #expect(try await system.command("forget \(address)", status: 1).contains("add --yes"))
-            let again = try await system.command("forget \(address) --yes")
+            #expect(try await system.command("forget \(address)", status: 1).contains("add --force"))
+            let again = try await system.command("forget \(address) --force")
             #expect(again.contains("2 bookings were erased"), "\(again)")
-            try await purge(letters, system)
             try await expectMails(at: accepting, system)
             try await expectNoTrace(system)
         }
@@ -140,19 +145,9 @@ struct FullErasureTests {
         return ids.filter { $0.key != "other" }.map(\.value)
     }
 
-    private func purge(_ letters: [String], _ system: TestSystem) async throws {
-        func streams() async throws -> Set<String> {
-            let queues = try await system.broker("GET", "queues/\(system.name)") as? [[String: Any]] ?? []
-            return Set(queues.filter { $0["type"] as? String == "stream" }.compactMap { $0["name"] as? String })
-        }
-        let before = try await streams()
-        let purged = try await run(
-            TestEnvironment.binaries + "/dead-letter", ["discard", "--purge", "--why", "erasure"] + letters,
-            environment: system.environment)
-        #expect(purged.status == 0, "\(purged.errors)")
-        try await eventually("the stream with their bytes is deleted") { try await !streams().isSuperset(of: before) }
-        #expect(try await system.ask("customer.forget", #"{"email": "\#(address)"}"#).letters == [])
-        #expect(try await system.deadLetters().map { $0["message_id"] as? String } == ["other"])
+    private func streams(_ system: TestSystem) async throws -> Set<String> {
+        let queues = try await system.broker("GET", "queues/\(system.name)") as? [[String: Any]] ?? []
+        return Set(queues.filter { $0["type"] as? String == "stream" }.compactMap { $0["name"] as? String })
     }
 
     /// Restarts notifier with a mail server that accepts mails, and checks that only the other people get theirs.

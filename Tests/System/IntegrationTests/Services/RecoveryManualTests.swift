@@ -58,8 +58,8 @@ struct RecoveryManualTests {
                 ("flight.cancel", #"{"flight_id": "F2"}"#),
             ]
             try await send(lost, to: system)
-            try await system.command("forget c@example.com --yes")
-            let erasures = "2020-01-01T00:00:00Z b@example.com\n\(Timestamp.now) c@example.com\n"
+            try await system.command("forget c@example.com --force")
+            let erasures = "2020-01-01T00:00:00Z b@example.com\n\(Timestamp.now) c@example.com --force\n"
             try erasures.write(toFile: shell.folder + "/erasures.txt", atomically: true, encoding: .utf8)
             try await log.expect(11)
             try await system.expectExactStatistics()

@@ -65,14 +65,14 @@ struct ScriptSafetyTests {
         }
     }
 
-    @Test("an erasure before the flight needs --yes")
+    @Test("an erasure before the flight needs --force")
     func erasure() async throws {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             try await schedule("A", in: system)
             try await system.command("\(ana) --id ana --flight A")
-            #expect(try await system.command("forget ana@example.com", status: 1).contains("add --yes"))
+            #expect(try await system.command("forget ana@example.com --yes", status: 1).contains("add --force"))
             #expect(try await system.command("status ana --json").contains("ana@example.com"))
-            try await system.command("forget ana@example.com --yes")
+            try await system.command("forget ana@example.com --force")
             #expect(try await !system.command("status ana --json").contains("ana@example.com"))
         }
     }

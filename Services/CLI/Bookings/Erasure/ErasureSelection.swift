@@ -1,0 +1,67 @@
+import ArgumentParser
+import CarameloClient
+import CarameloContract
+
+/// The options that limit `bookings forget` to some bookings of an address.
+struct ErasureSelection: ParsableArguments {
+    @Option(
+        name: .customLong("trip"),
+        help: ArgumentHelp(
+            "Only this trip, by its group id, or by the id or number of any of its bookings; can be repeated.",
+            valueName: "id"))
+    var trips: [String] = []
+    @Option(
+        name: .customLong("booking"),
+        help: ArgumentHelp("Only this booking, by its request id or number; can be repeated.", valueName: "id"))
+    var bookings: [String] = []
+
+    var isEmpty: Bool { trips.isEmpty && bookings.isEmpty }
+
+    /// The `request_ids` of the command; nil without a selection.
+    func requestIDs(at email: String, _ broker: Broker) async throws -> [String]? {
+        if isEmpty { return nil }
+        let found = try await broker.bookings(at: email)
+        do { return try requestIDs(among: found) } catch { throw broker.report(error) }
+    }
+
+    /// A name that matches none of the address's bookings is passed on as a request id. booking-intake refuses it,
+    /// unless that booking is already erased or once had the address.
+    func requestIDs(among found: [BookingSummary]) throws(TripProblem) -> [String] {
+        let allTrips = found.trips
+        var ids: [String] = []
+        for (name, isTrip) in trips.map({ ($0, true) }) + bookings.map({ ($0, false) }) {
+            let matches = (isTrip ? allTrips : found.map { [$0] }).filter { candidates in
+                candidates.contains { $0.id == name || "\($0.number)" == name || isTrip && $0.outcome?.groupID == name }
+            }
+            guard matches.count < 2 else {
+                let candidates = matches.map { $0[0] }.namesAndNumbers
+                throw .ambiguous(
+                    "\(name.shown) is both a number and an id. Use another name for one of: \(candidates).")
+            }
+            ids += matches.first?.map(\.id) ?? [name]
+        }
+        return ids.distinct
+    }
+}
+
+extension Broker {
+    /// All bookings that have an address now.
+    func bookings(at email: String) async throws -> [BookingSummary] {
+        var found: [BookingSummary] = []
+        var query = FindQuery(text: email)
+        repeat {
+            let page = try await require(query)
+            found += page.bookings.map { BookingSummary($0) }
+            query.after = page.next
+        } while query.after != nil
+        return found.reversed()
+    }
+
+    /// The reply to a query; a refusal ends the command.
+    func require<Query: Answerable>(_ query: Query) async throws -> Query.Reply {
+        switch try await withClient({ client throws(ClientError) in try await client.ask(query, timeout: timeout) }) {
+        case .answered(let reply): return reply
+        case .failed(let refusal): throw refuse(refusal)
+        }
+    }
+}
