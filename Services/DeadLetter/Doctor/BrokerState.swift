@@ -11,6 +11,8 @@ struct BrokerState {
     /// The names of the queues that have a consumer, or `nil` if the broker's statistics are disabled.
     let consumed: Set<String>?
     let policies: [String: [String: String]]
+    /// The publishers that have not been removed, as their policies show.
+    let publishers: [String]
     let version: [Int]
 
     /// Reads the state from the management API. Returns `nil` if the vhost does not exist.
@@ -33,6 +35,7 @@ struct BrokerState {
         // Not every user may read policies. A queue's effective policy is also available from the queue itself.
         let policies = ((try? api.read("policies", vhost)) ?? []).map(BrokerResource.init)
         self.policies = .init(policies.map { ($0.name, $0.table("definition") ?? [:]) }) { $1 }
+        publishers = policies.compactMap(ShippedDefinitions.publisher(ofPolicy:)).sorted()
     }
 
     /// The publishers' outcome queues. A monitoring user can't list users, so these queues are recognized by their

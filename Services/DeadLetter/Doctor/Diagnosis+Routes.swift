@@ -34,15 +34,24 @@ extension Diagnosis {
         }
     }
 
-    /// Finds missing bindings of the publishers' outcome queues.
-    mutating func checkPublisherBindings() {
+    /// Finds the publishers whose outcome queue or its binding is missing.
+    mutating func checkPublishers() {
+        let fix =
+            "\(Self.runSetup); then restore the missed outcomes with booking-intake --publish-since TIME, "
+            + "where TIME precedes the last outcome that the publisher has read"
+        for name in state.publishers where !state.queues.contains(where: { PublisherQueue.owner(of: $0.name) == name })
+        {
+            add(
+                "queue \(name).outcomes", "does not exist: the publisher \(name) receives no outcomes",
+                fix: fix + ". If the publisher has left, run bookings publisher remove \(name) instead")
+        }
         let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
         for (name, queue) in state.outcomeQueues {
             let definitions = ShippedDefinitions.publisher(name, isPaused: false)
             for binding in definitions where binding.kind == .binding && !bound.contains(binding.title) {
                 add(
                     "binding \(binding.fields.source) → \(queue.name)",
-                    "'\(binding.fields.routingKey)' is missing: the publisher receives no outcomes", fix: Self.runSetup)
+                    "'\(binding.fields.routingKey)' is missing: the publisher receives no outcomes", fix: fix)
             }
         }
     }

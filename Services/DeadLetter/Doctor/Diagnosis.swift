@@ -48,7 +48,7 @@ struct Diagnosis {
         checkShippedPolicies()
         checkOutcomeQueues()
         checkBindings()
-        checkPublisherBindings()
+        checkPublishers()
         checkDeadLettering()
     }
 

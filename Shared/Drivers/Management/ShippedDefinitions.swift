@@ -42,6 +42,21 @@ package enum ShippedDefinitions {
         return sections.flatMap { kind, section in objects(in: section, for: name).map { Definition(kind, $0) } }
     }
 
+    /// The policy that records the name of a removed publisher. It matches no queue, which distinguishes it from the
+    /// policy of a publisher whose queue is missing.
+    package static func policies(ofRemoved name: String) -> [Definition] {
+        objects(in: "publisher_policies", for: name).map { Definition(.policy, $0).setting("pattern", to: "^$") }
+    }
+
+    /// The publisher to whose outcome queue a policy applies; nil for any other policy.
+    package static func publisher(ofPolicy policy: BrokerResource) -> String? {
+        guard let name = policy.name.wholeMatch(of: /caramelo-outcomes-(.+)/).map({ String($0.1) }),
+            isValid(publisher: name)
+        else { return nil }
+        return objects(in: "publisher_policies", for: name).contains { $0["pattern"]?.string == policy.text("pattern") }
+            ? name : nil
+    }
+
     /// Parses a section of the file, with the publisher's name in place of the placeholder `@`.
     private static func objects(in section: String, for publisher: String = "@") -> [JSON.Object] {
         let text = String(decoding: file?[section]?.spelling ?? [], as: UTF8.self).replacing("@", with: publisher)

@@ -76,6 +76,27 @@ def test_is_silent_on_a_busy_broker_and_finds_faults_that_setup_repairs(broker, 
     wait_for_findings(broker, {"queue retry.5s": "can't be dead-lettered"})
 
 
+def test_missing_outcome_queue_is_found_unless_its_publisher_was_removed(broker, traffic):
+    for name in "shop-10", "shop-11", "shop-12":
+        broker.bookings("publisher", "add", name)
+    broker.bookings("publisher", "remove", "shop-11")
+    for name in "shop-10", "shop-12":
+        broker.api("DELETE", "queues", VHOST, f"{name}.outcomes")
+    broker.api("DELETE", "users", "shop-12")
+    wait_for_findings(broker, {"queue shop-10.outcomes": "receives no outcomes", "queue shop-12.outcomes": "receives no outcomes"})
+    assert "booking-intake --publish-since" in doctor(broker).stdout
+    assert {row["name"]: row["status"] for row in broker.bookings("publisher", "list")}["shop-10"] == "queue missing"
+
+    broker.bookings(*SETUP)
+    broker.bookings("publisher", "remove", "shop-12")
+    wait_for_findings(broker, {})
+
+    broker.bookings("publisher", "add", "shop-11", "--hand-over")
+    broker.api("DELETE", "queues", VHOST, "shop-11.outcomes")
+    wait_for_findings(broker, {"queue shop-11.outcomes": "receives no outcomes"})
+    broker.bookings(*SETUP)
+
+
 def test_shared_broker_fails_only_for_what_the_operator_can_repair(broker, traffic):
     broker.bookings("publisher", "add", "shop-8")
     for name in "dead-letter.store", "dead-letter.store.d803f1b1":

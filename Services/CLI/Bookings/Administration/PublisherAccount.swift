@@ -14,6 +14,11 @@ struct PublisherAccount {
     /// The policy of the queue. It outlives the publisher, as the broker's record that the name has been used.
     var policies: [Definition] { definitions.filter { $0.kind == .policy } }
 
+    /// The ``policies`` that the broker has; none for a name that no publisher can have.
+    func policies(in inventory: Inventory) -> [BrokerResource] {
+        ShippedDefinitions.isValid(publisher: name) ? policies.compactMap { inventory[$0] } : []
+    }
+
     /// Whether a definition is the permission that lists this publisher's routing keys.
     func isKeyPermission(_ definition: Definition) -> Bool {
         definition.user == name && definition.fields.text("exchange") == Exchange.bookings

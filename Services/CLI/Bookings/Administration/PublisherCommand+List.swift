@@ -17,7 +17,8 @@ extension PublisherCommand {
             abstract: "List the publishers with their status and unread outcomes.",
             discussion: """
                 The numbers are the broker's statistics, which lag by several seconds. A publisher with old keys may \
-                still create or reach bookings without its name; `bookings broker setup` revokes those keys.
+                still create or reach bookings without its name; `bookings broker setup` revokes those keys. If a \
+                queue is missing, its publisher receives no outcomes; `dead-letter doctor` shows the repair.
                 """)
 
         @OptionGroup var admin: AdminOptions
@@ -27,7 +28,8 @@ extension PublisherCommand {
                 let rows = registry.inventory.publishers.map { account in
                     let queue = registry.queue(of: account)
                     return Row(
-                        name: account.name, status: account.status, keys: account.oldKeys.isEmpty ? "current" : "old",
+                        name: account.name, status: queue == nil ? "queue missing" : account.status,
+                        keys: account.oldKeys.isEmpty ? "current" : "old",
                         unread: queue?.number("messages"), consumers: queue?.number("consumers"))
                 }
                 guard admin.json else { return writeTable(rows) }

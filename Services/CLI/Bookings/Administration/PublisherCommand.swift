@@ -79,7 +79,7 @@ struct PublisherCommand: ParsableCommand {
 
         func run() throws {
             try admin.withPublishers { registry in
-                try registry.remove(registry.account(name), discardingOutcomes: discardOutcomes)
+                try registry.remove(name, discardingOutcomes: discardOutcomes)
                 let note =
                     registry.inventory.usersElsewhere.contains(name) ? " The user remains in other virtual hosts." : ""
                 admin.print("\(name) was removed.\(note)", orJSON: ["name": name, "status": "removed"])

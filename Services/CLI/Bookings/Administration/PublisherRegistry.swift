@@ -37,7 +37,7 @@ struct PublisherRegistry {
             throw AdminFailure(
                 message: "the queue \(account.queue) exists, and may contain an earlier publisher's outcomes")
         }
-        let wasRemoved = account.policies.contains { inventory[$0] != nil }
+        let wasRemoved = !account.policies(in: inventory).isEmpty
         guard handsOver || !(wasRemoved || hasBookings) else {
             throw AdminFailure(
                 message: "the name \(account.name) \(wasRemoved ? "belonged to a removed publisher" : "has bookings"); "
@@ -54,6 +54,7 @@ struct PublisherRegistry {
             for policy in account.policies where !wasRemoved {
                 _ = try? host.api.send("DELETE", ["policies", host.name, policy.fields.name])
             }
+            if wasRemoved { try? markAsRemoved(account) }
             throw error
         }
         return password
@@ -82,8 +83,14 @@ struct PublisherRegistry {
         }
     }
 
-    /// Deletes the user last, so that an interrupted removal can be repeated.
-    func remove(_ account: PublisherAccount, discardingOutcomes: Bool) throws {
+    /// Deletes the user last, so that an interrupted removal can be repeated. If the user was deleted by other means,
+    /// the publisher is recognized by its policy.
+    func remove(_ name: String, discardingOutcomes: Bool) throws {
+        let hasPolicy = PublisherAccount(name: name).policies(in: inventory).contains {
+            ShippedDefinitions.publisher(ofPolicy: $0) != nil
+        }
+        let hasUser = inventory.publisher(name) != nil
+        let account = hasPolicy && !hasUser ? PublisherAccount(name: name) : try account(name)
         if let queue = queue(of: account) {
             guard try discardingOutcomes || isEmpty(queue) else {
                 throw AdminFailure(
@@ -91,8 +98,8 @@ struct PublisherRegistry {
             }
             try host.api.send("DELETE", ["queues", host.name, account.queue])
         }
-        // A publisher from before 1.0 may lack the policy that records its name.
-        try host.apply(account.policies.filter { inventory[$0] == nil }.map { inventory.adapted($0) })
+        try markAsRemoved(account)
+        guard hasUser else { return }
         if inventory.usersElsewhere.contains(account.name) {
             if account.definitions.contains(where: { $0.kind == .permission && inventory[$0] != nil }) {
                 try host.api.send("DELETE", ["permissions", host.name, account.name])
@@ -103,6 +110,10 @@ struct PublisherRegistry {
             // The broker closes the connections of a deleted user.
             try host.api.send("DELETE", ["users", account.name])
         }
+    }
+
+    private func markAsRemoved(_ account: PublisherAccount) throws {
+        try host.apply(ShippedDefinitions.policies(ofRemoved: account.name).map { inventory.adapted($0) })
     }
 
     /// Fetches and requeues a message, because the queue's statistics lag by several seconds.
