@@ -25,6 +25,17 @@ struct FlightSearch: Sendable {
 
     func handle(_ batch: [Received<FlightsQuery>]) async throws -> [Disposition] {
         let queries = batch.map(\.message)
+        var found = try await rows(for: queries)
+        // Only a search that finds nothing can have another spelling of a place, so the others need no further work.
+        let empty = queries.indices.filter { found[$0].isEmpty }
+        let respelled = try await PlaceNames(database: database).respelled(empty.map { queries[$0] })
+        let repeated = zip(empty, respelled).filter { queries[$0] != $1 }
+        for (search, rows) in zip(repeated, try await rows(for: repeated.map(\.1))) { found[search.0] = rows }
+        return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows)) }
+    }
+
+    private func rows(for queries: [FlightsQuery]) async throws -> [[PostgresRow]] {
+        if queries.isEmpty { return [] }
         let origins = try await DestinationRows.find(
             queries.compactMap { $0.days == nil ? nil : $0.origin }, in: database)
         let searches = queries.enumerated().map { index, query in
@@ -34,9 +45,9 @@ struct FlightSearch: Sendable {
                 after: query.after.flatMap { FlightCursor($0) })
         }
         let statements = Dictionary(grouping: searches, by: \.filters).values.map(Self.statement)
-        var found = [[PostgresRow]](repeating: [], count: batch.count)
+        var found = [[PostgresRow]](repeating: [], count: queries.count)
         for row in try await database.run(together: statements).joined() { found[try row.int("place")].append(row) }
-        return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows)) }
+        return found
     }
 
     /// Selects a page of flights for each search, plus one flight that shows whether another page follows.
