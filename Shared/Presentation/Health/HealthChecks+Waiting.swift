@@ -65,9 +65,9 @@ extension HealthChecks {
             } else {
                 localized(
                     "`bookings status \(id)` shows what it waits for. Replay its dead letter, if it has one. "
-                        + "A lost message is sent again after two minutes",
+                        + "A lost message is sent again after two to four minutes",
                     "`bookings status \(id)` dice qué espera. Si tiene un mensaje fallido, reenvíelo. "
-                        + "Un mensaje perdido se envía de nuevo a los dos minutos")
+                        + "Un mensaje perdido se envía de nuevo entre dos y cuatro minutos después")
             }
         return overdue("booking_waits", level, text, fix)
     }
