@@ -71,14 +71,14 @@ info:
     | code | meaning | in replies to |
     |---|---|---|
     | `invalid_request` | A field is invalid or unknown. `problems` describes the error in each field. | all |
-    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
+    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `customer.forget`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
     | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote` |
-    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `trip.change` |
-    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change` |
-    | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `trip.change` |
-    | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `trip.change` |
-    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change`, `trip.cancel`, `trip.exchange` |
+    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
+    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
+    | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
+    | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
+    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold`, `trip.change` |
     | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold`, `trip.change` |
     | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change`, `trip.change` |
@@ -88,7 +88,7 @@ info:
     | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group or exchange. | `booking.request`, `booking.group`, `booking.record`, `seats.hold`, `trip.exchange` |
     | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.exchange` |
     | `not_understood` | No query answers the question. `suggestions` lists questions that can be answered. | `query.ask` |
-    | `unavailable` | No separate statistics are kept for the publisher, too many questions are in progress, or a service that the question needs is unavailable. | `query.report`, `query.ask` |
+    | `unavailable` | No separate statistics are kept for the publisher, too many questions are in progress, or a service that the question needs is unavailable. | `customer.forget`, `query.report`, `query.ask` |
     | `wrong_state` | The state of the dead letter, action or replay does not allow the operation. | `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
 defaultContentType: application/json
 servers:
@@ -268,6 +268,10 @@ operations:
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
       has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
       found only if the query names that destination.
+
+      If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
+      `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
+      requests.
     messages:
     - {$ref: '#/channels/queryOwnFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -759,10 +763,14 @@ operations:
     summary: Cancel a flight.
     description: |-
       A single transaction moves the flight's bookings, in order of booking number, to the first flight in
-      `move_to` that has seats for them. The remaining bookings are cancelled, or rejected if they are still
-      pending. A group moves together or not at all, and so does a family with a child that was booked with
-      separate requests. Each flight in `move_to` must have the same destination and, if both flights have an
-      origin, the same origin.
+      `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats. A
+      flight on which one of them already has a seat is skipped. The remaining bookings are cancelled, or
+      rejected if they are still pending; `trip.exchange` can replace them later. Each flight in `move_to`
+      must have the same destination and, if both flights have an origin, the same origin.
+
+      A group moves together or not at all. A child under 12 whose own group has no adult on the flight stays
+      with all bookings under its e-mail address, unless there are more than nine. Otherwise separate orders
+      move separately.
 
       Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
       seat, or whose new flight conflicts with another flight of the group.
@@ -787,12 +795,21 @@ operations:
       have an outcome. Booking numbers, amounts and dates are kept, so the statistics do not change. If only a
       former address of a booking matches, only that address is erased.
 
-      In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
-      the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
-      bookings or contain the address; an operator must decide what to do with them. With `preview` or
-      `dry_run`, the reply only reports what would happen.
+      `request_ids` limits the erasure to some bookings of the address, and to those that they have replaced.
+      If one of them does not have the address, the command is refused with `not_found`.
 
-      For 30 days, a command that is sent again with its `message_id` erases nothing more.
+      The dead letters that concern the erased bookings or contain the address are purged. The erasure is
+      complete when the reply has arrived and these lists are empty:
+
+      - `upcoming`: confirmed bookings whose flights have not departed. They and their dead letters stay.
+        With `"force": true` they are erased, and are listed for information only.
+      - `pending`: bookings without an outcome. They stay; send a new command later.
+      - `letters`: dead letters that stay, because they also concern other people.
+
+      With `preview` or `dry_run`, the reply only reports what would happen. If no reply arrives, send the
+      command again with the same `message_id`, because its dead letters may not have been purged.
+
+      For 30 days, a command that is sent again with its `message_id` erases no further booking.
     messages:
     - {$ref: '#/channels/customerForget/messages/customerForget'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -1058,6 +1075,10 @@ operations:
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
       has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
       found only if the query names that destination.
+
+      If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
+      `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
+      requests.
     messages:
     - {$ref: '#/channels/queryFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1134,7 +1155,8 @@ operations:
     summary: List the passengers of a flight.
     description: |-
       The list is paginated and sorted by booking number. With `lost_seat`, it contains the passengers who
-      lost their booking when the flight was cancelled.
+      lost their booking when the flight was cancelled, and have not been rebooked. These passengers must be
+      called, and so must those that `out_of_order` and `mail_failed` select.
     messages:
     - {$ref: '#/channels/queryPassengers/messages/queryPassengers'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1255,6 +1277,10 @@ operations:
       the replaced booking. A replacement earns no bonus for a first booking. The price is the current price,
       unless `keep_fare` is set.
 
+      A booking that has lost its seat in `flight.cancel` can be replaced once, on any flight of its route. It
+      is not cancelled or refunded again, and the new booking is a sale at the full price. With the routing
+      key without a name, `keep_fare` sells it at the former amounts, also after the sale has ended.
+
       If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
       A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
       an outcome. Sending the same exchange again changes nothing, and returns the current state of its
@@ -1263,13 +1289,15 @@ operations:
 
       The command is refused, and nothing is stored, in these cases:
 
-      - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
+      - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled, rejected or already replaced.
+      - `wrong_destination`, `wrong_origin`: a booking that has lost its seat would get another route.
       - `flight_departed`: the flight of a replaced booking has departed.
       - `erased`: the personal data of a replaced booking has been erased.
       - `request_id_reused`: a new `request_id` is repeated or already in use.
       - `invalid_request`: an id is unusable, a field beside `requests` is unknown, a booking is replaced
         twice, the replaced bookings belong to different trips, or `keep_fare` is combined with another
-        flight, another destination or a hold.
+        flight, another destination or a hold. For a booking that has lost its seat, `keep_fare` allows
+        another flight, but no publisher's name in the routing key.
     messages:
     - {$ref: '#/channels/tripExchange/messages/tripExchange'}
     bindings: {$ref: common.yaml#/operationBindings/command}

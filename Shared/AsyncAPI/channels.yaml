@@ -473,7 +473,7 @@ quoteFared:
   x-internal: true
 customerForgotten:
   address: customer.forgotten
-  description: 'From booking-intake to dead-letter: find the person''s letters and reply to `customer.forget`.'
+  description: 'From booking-intake to dead-letter: purge the person''s letters and reply to `customer.forget`.'
   messages:
     customerForgotten: {$ref: events.yaml#/customerForgotten}
   bindings: {$ref: common.yaml#/channelBindings/bookings}

@@ -135,7 +135,7 @@ quoteFared:
 customerForgotten:
   name: customer.forgotten
   title: Personal data erased
-  summary: 'From booking-intake to dead-letter: find the person''s letters and reply to `customer.forget`.'
+  summary: 'From booking-intake to dead-letter: purge the person''s letters and reply to `customer.forget`.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

@@ -587,7 +587,7 @@ deadLetterOperationsQueue:
     deadLetterUndo: {$ref: requests.yaml#/deadLetterUndo}
 deadLetterReplaysQueue:
   address: dead-letter.replays
-  description: Each message triggers the next step of a replay. The queue has no bindings.
+  description: The next steps of replays, and the erasures that have no `reply_to`. The queue has no bindings.
   bindings:
     amqp:
       is: queue

@@ -29,27 +29,30 @@ public final class BookingClient: Sendable {
     ///   - addresses: the nodes of one cluster; at least one.
     ///   - name: your program's name, which the broker shows to operators. It is also the `app_id` of your messages.
     public convenience init(addresses: [AMQPAddress], name: String) {
-        self.init(addresses: addresses, name: name, isService: false) { role, observer in
+        self.init(addresses: addresses, name: name, isClerk: false)
+    }
+
+    /// - Parameter isClerk: whether a person uses the client, whose login the ledger then records with each sale.
+    package convenience init(addresses: [AMQPAddress], name: String, isClerk: Bool) {
+        self.init(addresses: addresses, name: name, as: isClerk ? .clerk : .program) { role, observer in
             BrokerConnection(name, to: addresses, role: role, maxBackoff: .seconds(2), report: observer)
         }
     }
 
     /// Creates a client for one of Caramelo's services. The service opens, monitors and closes the connection.
     package convenience init(_ name: String, of service: some ConnectionFactory) {
-        self.init(addresses: service.brokerAddresses, name: name, isService: true) { role, observer in
+        self.init(addresses: service.brokerAddresses, name: name, as: .service) { role, observer in
             service.connection(name, role, observer: observer)
         }
     }
 
-    /// - Parameter isService: whether the client belongs to one of Caramelo's services, whose login is never a
-    ///   publisher's.
     private init(
-        addresses: [AMQPAddress], name: String, isService: Bool,
+        addresses: [AMQPAddress], name: String, as user: Sender.Role,
         makeConnection: (sending PublishingRole, @escaping Observer) -> BrokerConnection<PublishingRole>
     ) {
         self.addresses = addresses
         self.name = name
-        sender = Sender(login: addresses.first?.user ?? "", name: name, isService: isService)
+        sender = Sender(login: addresses.first?.user ?? "", name: name, role: user)
         let role = PublishingRole { connection throws(AMQPError) in
             // The broker refuses a message with direct reply-to unless its channel is already consuming the replies.
             try connection.consume(Self.replyTo, prefetch: 0, channel: PublishingRole.channel, noAck: true)

@@ -6,8 +6,17 @@ import CarameloLocking
 ///
 /// A publisher's login books under its own name, and uses the routing keys that end with that name. With a shared
 /// login, such as `upstream`, the publisher is the client's name. Requests then omit `user_id`, because the services
-/// would prefer it to that name.
+/// would prefer it to that name. A clerk's requests have it, with a header that preserves the name.
 final class Sender: Sendable {
+    /// Who uses the client.
+    enum Role {
+        case program
+        /// A person, whose login the ledger records with each sale.
+        case clerk
+        /// One of Caramelo's services, whose login is never a publisher's.
+        case service
+    }
+
     private struct State {
         /// Whether the broker has this login's publisher queue; nil until that has been checked.
         var hasOwnQueue: Bool?
@@ -20,6 +29,7 @@ final class Sender: Sendable {
 
     let login: String
     private let name: String
+    private let role: Role
     private let isNeverPublisher: Bool
     private let state: Locked<State>
 
@@ -33,12 +43,11 @@ final class Sender: Sendable {
         RoutingKey.seatsRelease,
     ]
 
-    /// - Parameter isService: whether the client belongs to one of Caramelo's services, whose login is never a
-    ///   publisher's.
-    init(login: String, name: String, isService: Bool) {
+    init(login: String, name: String, role: Role) {
         self.login = login
         self.name = name
-        isNeverPublisher = isService || Self.sharedLogins.contains(login)
+        self.role = role
+        isNeverPublisher = role == .service || Self.sharedLogins.contains(login)
         state = Locked(State(hasOwnQueue: isNeverPublisher ? false : nil))
     }
 
@@ -58,7 +67,7 @@ final class Sender: Sendable {
         keysThatStorePublisher.contains(message.routingKey) || RoutingKey.needsPublisherName(message.routingKey)
     }
 
-    /// Whether a shared login must omit `user_id`, so that the client's name becomes the message's publisher. A
+    /// Whether the client's name must become the message's publisher, instead of a shared login. A
     /// `trip.exchange` needs that name only if it uses a hold.
     private static func usesPublisherName(_ message: ClientMessage) -> Bool {
         guard message.routingKey == RoutingKey.tripExchange else {
@@ -74,7 +83,11 @@ final class Sender: Sendable {
         guard message.isOwnCommand else { return publication }
         let key = message.routingKey
         var sent = publication.message
-        if !state.withLock(\.isLoginRefused), isPublisher || !Self.usesPublisherName(message) { sent.login = login }
+        let needsName = !isPublisher && Self.usesPublisherName(message)
+        if !state.withLock(\.isLoginRefused), role == .clerk || !needsName {
+            sent.login = login
+            if needsName { sent.headers[Contract.publisherHeader.name] = .text(Contract.publisherHeader.value) }
+        }
         let hasNamedKeys = state.withLock { $0.hasOwnQueue == true || $0.isPlainKeyRefused }
         let isNamed = hasNamedKeys && RoutingKey.needsPublisherName(key)
         return Publication(sent, to: publication.exchange, routingKey: isNamed ? RoutingKey.own(key, of: login) : key)

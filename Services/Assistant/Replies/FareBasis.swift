@@ -23,7 +23,7 @@ enum FareBasis: Sendable, Equatable {
             flight.status != .cancelled && flight.status != .departed
                 && (price.origin == nil || flight.origin == price.origin)
         }
-        let dependsOnFlight = price.origin != nil || flights.contains(where: \.hasOwnFare)
+        let dependsOnFlight = price.origin != nil || flights.contains { $0.hasOwnFare || $0.petTax != nil }
         if dependsOnFlight, let next = flights.first(where: { $0.canSell(seats: price.travellers) }) {
             self = .flight(next)
         } else if let origin = price.origin, list.next == nil {

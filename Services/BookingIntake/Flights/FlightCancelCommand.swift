@@ -30,10 +30,13 @@ struct FlightCancelCommand: OrderedCommand {
             }
             return .done(result)
         }
+        let passengers = work.state.bookings.values.sorted { $0.number < $1.number }
+        let surroundings = try PassengerRows.surroundings(
+            of: passengers, movingTo: message.alternatives, on: connection)
         let rebooking: Rebooking
         do throws(CommandReply) {
-            let passengers = work.state.bookings.values.sorted { $0.number < $1.number }
-            rebooking = try Rebooking(message, of: flight, passengers: passengers, seats: work.state.seats)
+            rebooking = try Rebooking(
+                message, of: flight, passengers: passengers, seats: work.state.seats, surroundings: surroundings)
         } catch {
             return .reply(error)
         }

@@ -10,15 +10,16 @@ enum FlightChanges {
         try connection.run(
             """
             INSERT INTO flights AS f (
-                flight_id, destination, departs_at, seats, revision, origin, arrives_at, base_fare, tax, sale_ends_at)
+                flight_id, destination, departs_at, seats, revision, origin, arrives_at, base_fare, tax, pet_tax,
+                sale_ends_at)
             VALUES (\(command.flightID), \(terms.destination), \(time: terms.departsAt), \(terms.seats),
                 \(command.revision), \(terms.origin), \(time: terms.arrivesAt), \(terms.baseFare), \(terms.tax),
-                \(time: terms.saleEndsAt))
+                \(terms.petTax), \(time: terms.saleEndsAt))
             ON CONFLICT (flight_id) DO UPDATE SET
                 destination = excluded.destination, departs_at = excluded.departs_at, seats = excluded.seats,
                 revision = coalesce(excluded.revision, f.revision), origin = excluded.origin,
                 arrives_at = excluded.arrives_at, base_fare = excluded.base_fare, tax = excluded.tax,
-                sale_ends_at = excluded.sale_ends_at
+                pet_tax = excluded.pet_tax, sale_ends_at = excluded.sale_ends_at
             """)
     }
 

@@ -81,8 +81,8 @@ struct Ledger {
                     count(*) FILTER (WHERE NOT is_refund) AS sales, count(*) FILTER (WHERE is_refund) AS refunds,
                     coalesce(sum(total_price) FILTER (WHERE NOT is_refund), 0) AS sold,
                     coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded,
-                    count(replaced_by) FILTER (WHERE is_refund) AS exchanges,
-                    coalesce(sum(total_price) FILTER (WHERE is_refund AND replaced_by IS NOT NULL), 0) AS exchanged
+                    count(*) FILTER (WHERE is_refund AND reason = 'exchanged') AS exchanges,
+                    coalesce(sum(total_price) FILTER (WHERE is_refund AND reason = 'exchanged'), 0) AS exchanged
                 FROM \(entries()) WHERE \(matchesFilters) GROUP BY flight_id, destination) by_flight
             GROUP BY origin, destination ORDER BY sum(sold - refunded) DESC, destination, origin
             LIMIT \(constant: Listing.maxPageSize)
@@ -123,7 +123,7 @@ struct Ledger {
             return """
                 (SELECT \(time) AS at, number, \(isRefund) AS is_refund, request_id, destination, base_fare, discount,
                     tax, pet_tax, total_price, publisher, group_id, flight_id, replaces, reason, replaced_by,
-                    cancelled_by, is_record
+                    requested_by, cancelled_by, is_record
                 FROM bookings WHERE \(condition) \(limit))
                 """
         }

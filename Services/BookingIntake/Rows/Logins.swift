@@ -28,7 +28,7 @@ final class Logins: KnownLogins {
             names.withLock { $0.formUnion(new) }
         }
         // Another replica may have reserved a name since the last reload.
-        let claimed = Set(batch.filter { $0.login == nil && $0.message.appID != nil }.map(\.publisher))
+        let claimed = Set(batch.filter { $0.verifiedPublisher == nil && $0.message.appID != nil }.map(\.publisher))
         let unchecked = Array(names.withLock { claimed.subtracting($0) })
         if !unchecked.isEmpty { try await load("SELECT name FROM logins WHERE name = ANY(\(unchecked)::text[])") }
     }

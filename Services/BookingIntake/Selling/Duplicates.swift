@@ -87,10 +87,11 @@ extension ReceivedRequest: BookingSource {
         return invalidFields == Self.hashedFields(in: problems)
     }
 
-    /// The invalid fields in which a duplicate must equal the original. Whether a missing flight is a problem depends
-    /// on the time of the request.
+    /// The invalid fields in which a duplicate must equal the original. A missing flight and an unusable address do
+    /// not count, because they are found only when a request is stored.
     private static func hashedFields(in problems: [Problem]) -> Set<String> {
-        BookingRequest.comparedNames.intersection(problems.filter { $0 != SaleSettings.missingFlight }.map(\.field))
+        let parsed = problems.filter { $0 != SaleSettings.missingFlight && $0 != .unusableAddress }
+        return BookingRequest.comparedNames.intersection(parsed.map(\.field))
     }
 }
 

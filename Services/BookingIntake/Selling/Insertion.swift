@@ -61,13 +61,14 @@ enum Insertion {
             InputColumn("has_pet", "boolean", .bools(contents.map { $0.hasPet })),
             InputColumn("has_promotion", "boolean", .bools(contents.map { $0.hasPromotion })),
             InputColumn("publisher", "text", .texts(bookings.map(\.publisher))),
+            InputColumn("requested_by", "text", .texts(bookings.map(\.storedAuthor))),
             InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
             InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
             InputColumn("expires_ms", "bigint", .times(contents.map { $0.expiresAt })),
             InputColumn("promised_total", "bigint", .ints(contents.map { $0.expectedTotal })),
         ]
         stored += PassengerField.all.map { InputColumn($0.column, "text", .texts(contents.map($0.inRequest))) }
-        let problems = requests.map(settings.problems)
+        let problems = bookings.map { settings.problems(of: $0.request, formerEmail: $0.formerEmail) }
         let input =
             stored + [
                 InputColumn("problems", "jsonb", .texts(problems.map { StoredProblems.json($0.always) })),
@@ -97,6 +98,11 @@ enum Insertion {
             RETURNING \(StoredBooking.generatedColumns)
             """
     }
+}
+
+extension NewBooking {
+    /// The value of the column `requested_by`. Most requests come from their publisher, and leave the column empty.
+    fileprivate var storedAuthor: String? { author == publisher && formerEmail == nil ? nil : author }
 }
 
 extension BookingContents {

@@ -25,7 +25,7 @@ struct RequestBatch: Sendable {
         let distinct = entries.filter { seen.insert($0.message.requestID).inserted }
         let requests = distinct.map {
             NewBooking(
-                request: $0.message, publisher: $0.sender,
+                request: $0.message, publisher: $0.sender, author: $0.delivery.login,
                 hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
         bookings = try Insertion.insert(requests, settings, on: connection)

@@ -45,7 +45,8 @@ enum ExchangeRows {
         let numbers = PostgresBinding(.ints(replaced.map(\.number)))
         connection.enqueue(
             """
-            UPDATE bookings b SET reason = \(BookingOutcome.Reason.exchanged.rawValue), replaced_by = r.request_id
+            UPDATE bookings b SET replaced_by = r.request_id,
+                reason = CASE WHEN status = 'confirmed' THEN \(BookingOutcome.Reason.exchanged.rawValue) ELSE reason END
             FROM unnest(\(numbers)::bigint[], \(new.map(\.requestID))::text[]) AS r(number, request_id)
             WHERE b.number = r.number AND b.number = ANY(\(numbers)::bigint[])
             """)

@@ -2,8 +2,8 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// `trip.exchange`: books new requests all or none, like a group, and cancels the bookings that they replace. An
-/// accepted exchange gets its reply when its last booking is priced.
+/// `trip.exchange`: books new requests all or none, like a group, and cancels the bookings that they replace,
+/// unless `flight.cancel` has already done so. An accepted exchange gets its reply when its last booking is priced.
 struct TripExchangeCommand: OrderedCommand {
     static let route = RouteTable.routes.tripExchange
     let received: Received<TripExchange>
@@ -30,7 +30,10 @@ struct TripExchangeCommand: OrderedCommand {
         do { pairs = try work.state.exchange(message, by: received.publisher) } catch { return Execution(error) }
         let replaced = pairs.map(\.replaced)
         let publisher = replaced[0].publisher ?? received.sender
-        let new = pairs.map { NewBooking(request: $0.request, publisher: publisher) }
+        let new = pairs.map {
+            NewBooking(
+                request: $0.request, publisher: publisher, author: received.author, formerEmail: $0.replaced.email)
+        }
         guard let inserted = try Insertion.insertAllOrNone(new, work.sale, on: connection) else {
             return .reply(Self.reused)
         }
@@ -48,9 +51,10 @@ struct TripExchangeCommand: OrderedCommand {
             message.id, of: replaced, for: inserted.map(\.booking), isBooked: isBooked, on: connection)
         if isBooked {
             CustomerRows.register(of: result.requested, on: connection)
-            CustomerRows.takePointsBack(of: work.rows(of: replaced), on: connection)
+            let seated = work.rows(of: replaced.filter { !$0.hasLostSeat })
+            CustomerRows.takePointsBack(of: seated, on: connection)
             result.cancelled = try CancellationRows.markCancelled(
-                work.rows(of: replaced).map { ($0, received.author) }, on: connection)
+                seated.map { ($0, received.author) }, on: connection)
         }
         result.outcomesToPublish = isBooked ? result.cancelled : result.requested
         result.exchange = try exchangeReply(with: result.requested, in: work, on: connection)

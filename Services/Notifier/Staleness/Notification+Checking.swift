@@ -20,6 +20,8 @@ extension Notification {
         }
         var current = current.withKnownDestination
         current.language = checked.booking.language
+        // A delayed mail about a lost seat must not deny the booking that has replaced it since.
+        if booking.status == .cancelled { checked.booking.replacedBy = current.replacedBy }
         // No mail shows the phone number, so follow-ups must not carry it.
         current.phone = nil
         // Events that were queued or stored by release 0.3 or earlier lack the departure.

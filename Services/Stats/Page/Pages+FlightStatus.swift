@@ -30,7 +30,7 @@ extension Pages {
     /// The note that explains who is on the passenger list of a cancelled flight.
     func lostSeatsNote(_ context: RequestContext) -> String {
         context.localized(
-            "Their bookings were cancelled with the flight. Those who were moved are on the list of their new flight.",
+            "Their bookings were cancelled with the flight. Those who were moved or rebooked are on the list of their new flight.",
             "Sus reservas se cancelaron con el vuelo. Quienes pasaron a otro vuelo están en la lista de ese vuelo.")
     }
 
@@ -39,7 +39,7 @@ extension Pages {
         switch flight.status {
         case .cancelled:
             context.localized(
-                "No booking was cancelled with this flight.", "Ninguna reserva se canceló con este vuelo.")
+                "No passenger is left without a seat.", "Ningún pasajero queda sin puesto.")
         case .departed: context.localized("This flight has no passengers.", "No tiene pasajeros.")
         default: context.localized("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
         }

@@ -44,7 +44,7 @@ extension Pages {
         guard var table = await PassengerTable(of: id, lostSeat: lostSeat, queries, context) else {
             return missingFlight(id, isUnknown: false, context)
         }
-        if !isForCalls { table.outOfOrder = [] }
+        if !isForCalls, flight.status == .cancelled { table.seatedToCall = [] }
         if let format { return try table.download.file(format) }
         let changes = await changes(ChangesQuery(flightID: id), of: flight, context)
         return context.page(id) {
@@ -64,12 +64,13 @@ extension Pages {
                     table.html
                 }
             }
-            if !table.outOfOrder.isEmpty {
+            if !table.seatedToCall.isEmpty {
                 tag("section") {
                     tag("h2") {
-                        context.localized("Whom to phone: flights out of order", "A quién llamar: vuelos en desorden")
+                        context.localized(
+                            "Whom to phone: passengers with a seat", "A quién llamar: pasajeros con puesto")
                     }
-                    table.outOfOrderHTML
+                    table.seatedToCallHTML
                 }
             }
             changes
@@ -88,6 +89,7 @@ extension Pages {
             fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price))
             fact(context.localized("Own fare", "Tarifa propia"), flight.baseFare.map(context.price))
             fact(context.localized("Own taxes", "Impuestos propios"), flight.tax.map(context.price))
+            fact(context.localized("Own tax on a pet", "Impuesto propio por mascota"), flight.petTax.map(context.price))
             fact(context.localized("Seats taken", "Puestos ocupados"), formatter.count(flight.seatsTaken))
             fact(context.localized("Seats held", "Puestos apartados"), flight.seatsHeld.map(formatter.count))
             fact(context.localized("Load factor", "Ocupación"), load)

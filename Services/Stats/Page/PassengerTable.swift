@@ -10,8 +10,8 @@ import CarameloWorkbook
 /// The passengers of a flight, as an HTML table and as a download.
 struct PassengerTable {
     private(set) var passengers: [Passenger]
-    /// The passengers who can no longer take their flights in the booked order.
-    var outOfOrder: [Passenger]
+    /// The passengers who have a seat but must be called. For a cancelled flight, they are among the moved passengers.
+    var seatedToCall: [Passenger]
     private let flightID: String
     private let lostSeat: Bool
     private let context: RequestContext
@@ -26,9 +26,9 @@ struct PassengerTable {
         self.context = context
         var query = PassengersQuery(flightID: flightID)
         query.lostSeat = lostSeat ? true : nil
-        guard let all = await queries.passengers(query), let others = await queries.passengersOutOfOrder(of: flightID)
+        guard let all = await queries.passengers(query), let others = await queries.seatedPassengersToCall(of: flightID)
         else { return nil }
-        (passengers, outOfOrder) = (all, others)
+        (passengers, seatedToCall) = (all, others)
         if lostSeat { return }
         let named = passengers.map { (name: Text.folded($0.passengerName), passenger: $0) }
         passengers = named.sorted { $0.name < $1.name }.map(\.passenger)
@@ -49,24 +49,29 @@ struct PassengerTable {
         }
     }
 
-    /// The passengers whose flights are out of order, with a table for each conflict.
-    @HTMLBuilder var outOfOrderHTML: HTML {
-        let byConflict = Dictionary(grouping: outOfOrder) { ($0.outOfOrder ?? []).warning(in: context.language) }
-        for (warning, passengers) in byConflict.sorted(by: { $0.key < $1.key }) {
+    /// The passengers who have a seat but must be called, with a table for each reason.
+    @HTMLBuilder var seatedToCallHTML: HTML {
+        let byWarning = Dictionary(grouping: seatedToCall, by: warning)
+        for (warning, passengers) in byWarning.sorted(by: { $0.key < $1.key }) {
             tag("p", ["class": "alert"]) { warning }
             peopleTable(headings) { for passenger in passengers { row(passenger, [:]) } }
         }
         if lostSeat, passengers.isEmpty { download.buttons }
     }
 
-    /// The boarding list or, with `lostSeat`, the list of all passengers to call. In the latter, a passenger whose
-    /// flights are out of order has a note.
+    private func warning(about passenger: Passenger) -> String {
+        let mail = context.localized("The latest mail has not arrived.", "El último correo no ha llegado.")
+        return [passenger.outOfOrder?.warning(in: context.language), passenger.mailFailed == true ? mail : nil]
+            .compactMap(\.self).joined(separator: " ")
+    }
+
+    /// The boarding list or, with `lostSeat`, the list of all passengers to call. A passenger who has a seat but must
+    /// be called has a note.
     var download: PageTable {
-        let hasNotes = lostSeat && !outOfOrder.isEmpty
-        let headings = headings + (hasNotes ? [context.localized("Note", "Nota")] : [])
-        let rows: [[Spreadsheet.Cell]] = (passengers + (hasNotes ? outOfOrder : [])).map { passenger in
-            let note: [Spreadsheet.Cell] =
-                hasNotes ? [.text(passenger.outOfOrder?.warning(in: context.language) ?? "")] : []
+        let notes = Dictionary(seatedToCall.map { ($0.bookingNumber, warning(about: $0)) }) { $1 }
+        let headings = headings + (notes.isEmpty ? [] : [context.localized("Note", "Nota")])
+        let rows: [[Spreadsheet.Cell]] = (passengers + (lostSeat ? seatedToCall : [])).map { passenger in
+            let note: [Spreadsheet.Cell] = notes.isEmpty ? [] : [.text(notes[passenger.bookingNumber] ?? "")]
             return [
                 .text(passenger.passengerName), .number(passenger.passengerAge),
                 .text(passenger.hasPet ? context.localized("yes", "sí") : ""), .text(passenger.groupID ?? ""),

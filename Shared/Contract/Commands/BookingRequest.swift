@@ -10,12 +10,12 @@ public struct BookingRequest: FieldTable {
     /// The passenger's age in whole years, 0 to 130.
     public var passengerAge = 0
     /// The customer's e-mail address, up to 254 code points. Parsing trims white space and keeps the letter case, so
-    /// use ``customerKey`` to compare addresses.
+    /// use ``customerKey`` to compare addresses. A request is rejected if no mail can be sent to its address.
     public var email = ""
     /// The name of a registered destination, 1 to 100 code points. Names are case-sensitive, and are compared in
     /// Unicode NFC.
     public var destination = ""
-    /// Whether the passenger travels with a pet, which adds the destination's pet tax to the price. Unless you set this
+    /// Whether the passenger travels with a pet, which adds the pet tax to the price. Unless you set this
     /// property, it is false, but a replacement in a ``TripExchange`` keeps the value of the replaced booking.
     public var hasPet: Bool {
         get { givenPet ?? false }

@@ -6,7 +6,8 @@ public struct FlightCancel: TableMessage {
     /// The id of the flight to cancel.
     public var flightID = ""
     /// The ids of up to 20 other flights to the same destination. Each passenger, group or family moves to the first
-    /// flight that has enough free seats. If the list is empty, nobody is moved.
+    /// flight that has enough free seats, preferably one that keeps its trip in order. If the list is empty, nobody is
+    /// moved.
     public var alternatives: [String] = []
     /// The first of the ``alternatives``. Setting this property replaces all of them.
     public var moveTo: String? {
@@ -36,9 +37,11 @@ public struct FlightCancel: TableMessage {
         self.force = force
     }
 
+    static let maxAlternatives = 20
+
     package static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("move_to", oneOrList: \Self.alternatives, upTo: 20, Rules.flightID),
+        MessageField("move_to", oneOrList: \Self.alternatives, upTo: maxAlternatives, Rules.flightID),
         MessageField("preview", dryRun: \Self.preview),
         MessageField("force", \Self.force, Rules.flag),
     ]
@@ -60,12 +63,17 @@ public struct PassengersQuery: TableMessage {
     public var flightID = ""
     /// The cursor of the page to fetch: ``PassengerList/next`` from the previous reply, or nil for the first page.
     public var after: String?
-    /// If true, lists the passengers who lost their booking when the flight was cancelled, instead of the passengers
-    /// with a seat.
+    /// If true, lists the passengers who lost their booking when the flight was cancelled and have not been
+    /// rebooked, instead of the passengers with a seat.
     public var lostSeat: Bool?
     /// If true, lists only the passengers who have a ``FlightConflict``. For a cancelled flight, these are among the
     /// passengers who were moved to other flights. A page may be empty although further pages follow.
     public var outOfOrder: Bool?
+    /// If true, lists only the passengers whose flight or departure has changed, and whose latest mail has failed. For
+    /// a cancelled flight, these are among the passengers who were moved to other flights.
+    public var mailFailed: Bool?
+    /// The ``FlightCancel/alternatives`` of a planned cancellation, for which the reply has ``Passenger/movesTo``.
+    public var alternatives: [String] = []
 
     /// Creates an empty query. Set ``flightID`` before you send it.
     public init() {}
@@ -81,6 +89,8 @@ public struct PassengersQuery: TableMessage {
         MessageField("after", \Self.after, Rules.numericCursor),
         MessageField("lost_seat", \Self.lostSeat, Rules.flag),
         MessageField("out_of_order", \Self.outOfOrder, Rules.flag),
+        MessageField("mail_failed", \Self.mailFailed, Rules.flag),
+        MessageField("move_to", oneOrList: \Self.alternatives, upTo: FlightCancel.maxAlternatives, Rules.flightID),
     ]
 }
 
@@ -109,6 +119,11 @@ public struct Passenger: Codable, Sendable, Equatable {
     /// The pairs of flights that the passenger can no longer take in order; nil unless the query sets
     /// ``PassengersQuery/outOfOrder``.
     public var outOfOrder: [FlightConflict]?
+    /// True if the booking's latest mail was refused or is deferred; otherwise nil.
+    public var mailFailed: Bool?
+    /// The flight to which a cancellation with ``PassengersQuery/alternatives`` would move the passenger; nil if the
+    /// booking would be cancelled, or if the query has no alternatives.
+    public var movesTo: String?
 
     /// Creates a passenger without a phone number, price or conflicts.
     public init(
@@ -135,6 +150,8 @@ public struct Passenger: Codable, Sendable, Equatable {
         case groupID = "group_id"
         case publisher, phone
         case outOfOrder = "out_of_order"
+        case mailFailed = "mail_failed"
+        case movesTo = "moves_to"
         case totalPrice = "total_price"
     }
 }

@@ -27,6 +27,8 @@ public struct FlightSchedule: TableMessage {
     public var baseFare = FieldUpdate<Int>.keep
     /// The flight's own tax in minor units, which replaces the destination's tax.
     public var tax = FieldUpdate<Int>.keep
+    /// The flight's own pet tax in minor units, which replaces the destination's pet tax.
+    public var petTax = FieldUpdate<Int>.keep
     /// The end of the sale. From this time on, requests without a valid hold, new holds and publishers' changes to this
     /// flight get `sale_closed`. With `.keep`, a stored time within the last day before the departure moves by as much
     /// as the departure.
@@ -38,7 +40,7 @@ public struct FlightSchedule: TableMessage {
     /// Creates an empty command. Set ``flightID`` before you send it.
     public init() {}
 
-    /// Creates a command that schedules a flight. The origin, arrival, fare, tax and end of sale are `.keep`.
+    /// Creates a command that schedules a flight. The origin, arrival, fare, taxes and end of sale are `.keep`.
     public init(
         flightID: String, destination: String? = nil, departsAt: Timestamp? = nil, seats: Int? = nil,
         revision: Int? = nil
@@ -65,6 +67,7 @@ public struct FlightSchedule: TableMessage {
         MessageField("arrives_at", update: \Self.arrivesAt, Rules.time),
         MessageField("base_fare", update: \Self.baseFare, Rules.amount),
         MessageField("tax", update: \Self.tax, Rules.amount),
+        MessageField("pet_tax", update: \Self.petTax, Rules.amount),
         MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
 
@@ -88,6 +91,7 @@ public struct FlightSchedule: TableMessage {
         terms.arrivesAt = arrivesAt.applied(to: stored?.arrivesAt.map(delayed))
         terms.baseFare = baseFare.applied(to: stored?.baseFare)
         terms.tax = tax.applied(to: stored?.tax)
+        terms.petTax = petTax.applied(to: stored?.petTax)
         terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleCutoff.map(delayed) ?? stored?.saleEndsAt)
         return terms
     }

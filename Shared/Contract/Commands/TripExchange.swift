@@ -1,9 +1,10 @@
-/// The command `trip.exchange`, which replaces confirmed bookings of a trip with new bookings: either all of them or
-/// none. Use it for any change that affects the price. The reply is an ``ExchangeAnswer``.
+/// The command `trip.exchange`, which replaces bookings of a trip with new bookings: either all of them or none. Use
+/// it for any change that affects the price, and to rebook a passenger whose flight was cancelled. The reply is an
+/// ``ExchangeAnswer``.
 public struct TripExchange: Encodable, Sendable, Equatable {
     /// A new request, paired with the booking that it replaces.
     public struct Replacement: Encodable, Sendable, Equatable {
-        /// The request id of the confirmed booking to cancel.
+        /// The request id of the confirmed booking to cancel, or of a booking that has lost its seat with its flight.
         public let replaces: String
         /// The request for the new booking, which needs a new request id. If it has no flight, phone number, language,
         /// pet or promotion, it keeps that of the replaced booking.
@@ -33,7 +34,7 @@ public struct TripExchange: Encodable, Sendable, Equatable {
 
     /// Whether each new booking keeps the base fare and the tax of the replaced booking, even after the sale has ended.
     /// Use it to add or remove a pet. The requests must then keep their flight and destination, and must not name a
-    /// hold.
+    /// hold. Only the airline can keep the amounts of a booking that has lost its seat, on any flight of its route.
     public var keepsFare = false
 
     /// If false, an unknown booking is `not_found` at once. By default, the command waits for the booking's request.

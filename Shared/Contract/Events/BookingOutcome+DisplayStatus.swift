@@ -9,7 +9,10 @@ extension BookingOutcome {
         switch status {
         case .confirmed: .confirmed
         case .rejected: .rejected
-        case .cancelled: reason == .exchanged ? .replaced : .cancelled
+        case .cancelled: reason == .exchanged || replacedBy != nil ? .replaced : .cancelled
         }
     }
+
+    /// Whether the booking has ended because its flight was cancelled, and has not been replaced.
+    package var awaitsRebooking: Bool { reason == .flightCancelled && replacedBy == nil }
 }

@@ -64,7 +64,8 @@ public struct BookingOutcome: Event {
     public var groupID: String?
     /// The request id of the booking that this booking replaces; nil unless a ``TripExchange`` has requested it.
     public var replaces: String?
-    /// The request id of the booking that has replaced this booking; nil unless the reason is `exchanged`.
+    /// The request id of the booking that has replaced this booking; nil if there is none. A booking that has lost
+    /// its seat is replaced after its last event, so only replies have the value.
     public var replacedBy: String?
     /// The flight's place of departure; nil if the flight has no origin.
     public var origin: String?

@@ -36,6 +36,8 @@ public struct Flight: Codable, Sendable, Equatable {
     public var baseFare: Int?
     /// The flight's own tax, in minor units; nil if the destination's tax applies.
     public var tax: Int?
+    /// The flight's own pet tax, in minor units; nil if the destination's pet tax applies.
+    public var petTax: Int?
     /// The time at which the sale ends; nil if it ends at departure.
     public var saleEndsAt: Timestamp?
     /// The number of unused seats in valid holds; nil in the replies of releases up to 0.4.
@@ -84,6 +86,7 @@ public struct Flight: Codable, Sendable, Equatable {
         case arrivesAt = "arrives_at"
         case baseFare = "base_fare"
         case tax
+        case petTax = "pet_tax"
         case saleEndsAt = "sale_ends_at"
         case seatsHeld = "seats_held"
         case seatsFree = "seats_free"

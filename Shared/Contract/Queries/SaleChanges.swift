@@ -37,7 +37,7 @@ public struct SaleTerms: Codable, Sendable, Equatable {
     public var baseFare: Int?
     /// The tax of a destination, or a flight's own tax, in minor units.
     public var tax: Int?
-    /// The pet tax of a destination, in minor units.
+    /// The pet tax of a destination, or a flight's own pet tax, in minor units.
     public var petTax: Int?
     /// The IANA name of a destination's time zone.
     public var timeZone: String?

@@ -81,7 +81,7 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public var replaces: String?
     /// In a refund, `exchanged` or `flight_cancelled`; nil for a requested cancellation, and in a sale.
     public var reason: BookingOutcome.Reason?
-    /// In the refund of an exchange, the request id of the new booking; otherwise nil.
+    /// In a refund, the request id of the booking that has replaced this booking; otherwise nil.
     public var replacedBy: String?
     /// The sender that caused the sale or the cancellation, as in ``HistoryStep/by``. A publisher sees only its own
     /// name.
@@ -90,8 +90,8 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public var recorded: Bool?
 
     /// Whether the entry is the sale or the refund of an exchange. Such a refund is credited to the new booking, and
-    /// not paid back.
-    public var isExchange: Bool { replaces != nil || replacedBy != nil }
+    /// not paid back. The refund for a cancelled flight is never an exchange, even if the passenger is rebooked later.
+    public var isExchange: Bool { replaces != nil || reason == .exchanged }
 
     /// Creates an entry whose optional properties are nil. Pass the booking's positive price: the amounts are negated
     /// for a refund.

@@ -195,10 +195,14 @@ package struct CommandRoutes: Sendable {
             title: "Flight cancellation", summary: "Cancel a flight.",
             details: """
                 A single transaction moves the flight's bookings, in order of booking number, to the first flight in
-                `move_to` that has seats for them. The remaining bookings are cancelled, or rejected if they are still
-                pending. A group moves together or not at all, and so does a family with a child that was booked with
-                separate requests. Each flight in `move_to` must have the same destination and, if both flights have an
-                origin, the same origin.
+                `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats. A
+                flight on which one of them already has a seat is skipped. The remaining bookings are cancelled, or
+                rejected if they are still pending; `trip.exchange` can replace them later. Each flight in `move_to`
+                must have the same destination and, if both flights have an origin, the same origin.
+
+                A group moves together or not at all. A child under 12 whose own group has no adult on the flight stays
+                with all bookings under its e-mail address, unless there are more than nine. Otherwise separate orders
+                move separately.
 
                 Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
                 seat, or whose new flight conflicts with another flight of the group.
@@ -217,12 +221,21 @@ package struct CommandRoutes: Sendable {
                 have an outcome. Booking numbers, amounts and dates are kept, so the statistics do not change. If only a
                 former address of a booking matches, only that address is erased.
 
-                In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
-                the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
-                bookings or contain the address; an operator must decide what to do with them. With `preview` or
-                `dry_run`, the reply only reports what would happen.
+                `request_ids` limits the erasure to some bookings of the address, and to those that they have replaced.
+                If one of them does not have the address, the command is refused with `not_found`.
 
-                For 30 days, a command that is sent again with its `message_id` erases nothing more.
+                The dead letters that concern the erased bookings or contain the address are purged. The erasure is
+                complete when the reply has arrived and these lists are empty:
+
+                - `upcoming`: confirmed bookings whose flights have not departed. They and their dead letters stay.
+                  With `"force": true` they are erased, and are listed for information only.
+                - `pending`: bookings without an outcome. They stay; send a new command later.
+                - `letters`: dead letters that stay, because they also concern other people.
+
+                With `preview` or `dry_run`, the reply only reports what would happen. If no reply arrives, send the
+                command again with the same `message_id`, because its dead letters may not have been purged.
+
+                For 30 days, a command that is sent again with its `message_id` erases no further booking.
                 """))
 
     package let seatsHold = TypedRoute(

@@ -80,6 +80,10 @@ package struct QueryRoutes: Sendable {
                 `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
                 has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
                 found only if the query names that destination.
+
+                If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
+                `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
+                requests.
                 """))
 
     package let queryCustomer = TypedRoute(
@@ -141,7 +145,8 @@ package struct QueryRoutes: Sendable {
             title: "Passenger list query", summary: "List the passengers of a flight.",
             details: """
                 The list is paginated and sorted by booking number. With `lost_seat`, it contains the passengers who
-                lost their booking when the flight was cancelled.
+                lost their booking when the flight was cancelled, and have not been rebooked. These passengers must be
+                called, and so must those that `out_of_order` and `mail_failed` select.
                 """))
 
     package let queryFind = TypedRoute(

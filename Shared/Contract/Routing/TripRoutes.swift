@@ -44,6 +44,10 @@ package struct TripRoutes: Sendable {
                 the replaced booking. A replacement earns no bonus for a first booking. The price is the current price,
                 unless `keep_fare` is set.
 
+                A booking that has lost its seat in `flight.cancel` can be replaced once, on any flight of its route. It
+                is not cancelled or refunded again, and the new booking is a sale at the full price. With the routing
+                key without a name, `keep_fare` sells it at the former amounts, also after the sale has ended.
+
                 If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
                 A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
                 an outcome. Sending the same exchange again changes nothing, and returns the current state of its
@@ -52,13 +56,15 @@ package struct TripRoutes: Sendable {
 
                 The command is refused, and nothing is stored, in these cases:
 
-                - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
+                - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled, rejected or already replaced.
+                - `wrong_destination`, `wrong_origin`: a booking that has lost its seat would get another route.
                 - `flight_departed`: the flight of a replaced booking has departed.
                 - `erased`: the personal data of a replaced booking has been erased.
                 - `request_id_reused`: a new `request_id` is repeated or already in use.
                 - `invalid_request`: an id is unusable, a field beside `requests` is unknown, a booking is replaced
                   twice, the replaced bookings belong to different trips, or `keep_fare` is combined with another
-                  flight, another destination or a hold.
+                  flight, another destination or a hold. For a booking that has lost its seat, `keep_fare` allows
+                  another flight, but no publisher's name in the routing key.
                 """))
 
     package let queryTrip = TypedRoute(

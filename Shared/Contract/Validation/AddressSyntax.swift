@@ -1,4 +1,5 @@
-/// Checks whether mail can be sent to an e-mail address. `booking.request` has a looser rule: see `Rules.email`.
+/// Checks whether mail can be sent to an e-mail address. A sale and a change require this of a new address.
+/// `Rules.email` is looser, because stored addresses must remain usable in queries and erasures.
 package enum AddressSyntax {
     /// A description of a valid address, which completes the sentence "must be …".
     package static let expectation = "one e-mail address and nothing else"

@@ -7,6 +7,9 @@ public enum Contract {
     public static let currency = "COP"
     /// The prefix of test destinations. Bookings to such a destination count only in the reports for that destination.
     public static let testPrefix = "caramelo-test-"
+    /// The header with which a message makes its `app_id` the publisher, although it has a `user_id`. The `user_id`
+    /// then only identifies the person who has sent the message.
+    package static let publisherHeader = (name: "publisher-from", value: "app_id")
     /// Returns whether a byte is allowed in a request id, group id or hold id: `A–Z a–z 0–9 . _ -`.
     public static func isOfID(_ byte: UInt8) -> Bool { Rules.isRequestIDByte(byte) }
     /// The permitted range of an amount, in minor units. The limit keeps prices from overflowing.

@@ -47,7 +47,8 @@ package struct BrokerOptions: ParsableArguments, Sendable {
     ) async throws {
         var status: ExitCode
         do throws(ClientError) {
-            let client = BookingClient(addresses: try BrokerAddresses.find(option: url), name: publisher ?? name)
+            let addresses = try BrokerAddresses.find(option: url)
+            let client = BookingClient(addresses: addresses, name: publisher ?? name, isClerk: true)
             let notice = Task.after(.seconds(1)) { Output.error.line("Waiting for the broker.") }
             defer { notice.cancel() }
             try await client.connect(timeout: connectTimeout)

@@ -14,12 +14,16 @@ extension QueryClient {
         return passengers
     }
 
-    /// The passengers of a flight who can no longer take their flights in the booked order. For a cancelled flight,
-    /// this includes passengers who were moved to other flights.
-    package func passengersOutOfOrder(of flightID: String) async -> [Passenger]? {
-        var query = PassengersQuery(flightID: flightID)
-        query.outOfOrder = true
-        // Releases up to 1.0 ignore the filter.
-        return await passengers(query)?.filter { $0.outOfOrder != nil }
+    /// The passengers who have a seat but must be called, in booking order: their flights are out of order, or a mail
+    /// about a change has not reached them. For a cancelled flight, these are among the passengers who were moved.
+    package func seatedPassengersToCall(of flightID: String) async -> [Passenger]? {
+        var (outOfOrder, unreached) = (PassengersQuery(flightID: flightID), PassengersQuery(flightID: flightID))
+        outOfOrder.outOfOrder = true
+        unreached.mailFailed = true
+        guard let first = await passengers(outOfOrder), let second = await passengers(unreached) else { return nil }
+        // Earlier releases ignore the filters.
+        let all = first.filter { $0.outOfOrder != nil } + second.filter { $0.mailFailed == true }
+        return Dictionary(all.map { ($0.bookingNumber, $0) }) { first, _ in first }.values
+            .sorted { $0.bookingNumber < $1.bookingNumber }
     }
 }

@@ -38,6 +38,6 @@ extension Received {
         self.delivery = delivery
         self.publisher = publisher
         let name = delivery.publisher
-        sender = delivery.login == nil && logins?.contains(name) == true ? "unknown" : name
+        sender = delivery.verifiedPublisher == nil && logins?.contains(name) == true ? "unknown" : name
     }
 }

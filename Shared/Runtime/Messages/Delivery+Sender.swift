@@ -4,7 +4,13 @@ import CarameloContract
 /// Identifies a message's sender. The broker verifies two names: `user_id`, and the name at the end of the routing key.
 extension Delivery {
     /// The publisher in whose name the message acts. An operator can send a message in a publisher's name.
-    package var publisher: String { nameInKey ?? userID ?? Self.publisher(message.appID) }
+    package var publisher: String { verifiedPublisher ?? Self.publisher(message.appID) }
+
+    /// The ``publisher``, unless the message only claims that name in its `app_id`.
+    package var verifiedPublisher: String? {
+        let header = Contract.publisherHeader
+        return nameInKey ?? (message.headers[header.name]?.text == header.value ? nil : userID)
+    }
 
     /// The sender's login, as verified by the broker; `nil` if it is unknown.
     package var login: String? { userID ?? nameInKey }

@@ -24,7 +24,7 @@ struct PersonalDataTests {
         "booking_changes": "by reason origin",
         "bookings": """
         request_id status destination reason problems publisher group_id erased_by cancelled_by moved_from \
-        confirmed_schedule cancelled_schedule replaces replaced_by exchange_id
+        confirmed_schedule cancelled_schedule replaces replaced_by exchange_id requested_by
         """,
         "changes": "subject by before after",
         "commands": "request_id",

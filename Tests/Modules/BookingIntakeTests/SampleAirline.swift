@@ -23,7 +23,7 @@ struct SampleAirline {
         for n in 0...3 {
             let flight = """
                 {"flight_id": "F\(n)", "destination": "Cali", "departs_at": "2100-01-10T10:00:00Z", "seats": 50,
-                "origin": "Pasto", "arrives_at": "2100-01-10T11:00:00Z", "base_fare": 900, "tax": 90,
+                "origin": "Pasto", "arrives_at": "2100-01-10T11:00:00Z", "base_fare": 900, "tax": 90, "pet_tax": 9,
                 "sale_ends_at": "2100-01-10T09:00:00Z"}
                 """
             try await send(SampleMessage(RoutingKey.flightSchedule, flight))
@@ -52,7 +52,7 @@ struct SampleAirline {
             case "destination.set": #""destination": "Cali", "tax": \#(n)"#
             case "flight.schedule": #""flight_id": "F0", "seats": 1\#(n)"#
             case "flight.cancel": #""flight_id": "F\#(n)""#
-            case "customer.forget": #""email": "p\#(n)@example.com""#
+            case "customer.forget": #""email": "p\#(n)@example.com", "force": true"#
             case "seats.hold": #""hold_id": "new\#(n)", "flights": [{"flight_id": "F0", "seats": \#(n)}]"#
             case "seats.release": #""hold_id": "h\#(n)""#
             default: throw TestFailure("SampleAirline has no command for \(key)")

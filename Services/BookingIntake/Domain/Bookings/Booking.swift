@@ -38,6 +38,8 @@ struct Booking: Sendable {
     var confirmedDeparture: Timestamp?
     /// Whether a cancellation arrived while the booking was pending.
     var cancelRequested = false
+    /// Whether `flight.cancel` has cancelled or rejected the booking while it had a seat.
+    var hasLostSeat = false
     /// Whether another system confirmed the booking, and `booking.record` backfilled it.
     var isRecord = false
     /// Whether `customer.forget` has removed the personal data.

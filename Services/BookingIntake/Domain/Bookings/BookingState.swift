@@ -9,6 +9,8 @@ import CarameloContract
 ///        ▼            ▼           │ (operators, with force)
 ///     rejected    cancelled ◀─────┘
 ///
+/// A booking that was rejected or cancelled because it has lost its seat with its flight can also be replaced.
+///
 /// A decided booking can also be erased. It then has two states, and both must allow an action.
 enum BookingState: Equatable, Sendable {
     case pending
@@ -16,9 +18,9 @@ enum BookingState: Equatable, Sendable {
     /// The booking is confirmed, and its flight has departed.
     case flown
     case cancelled(byAirline: Bool)
-    /// An exchange has replaced the booking by the booking with this request id. The stored status is `cancelled`.
+    /// An exchange has replaced the booking by the booking with this request id.
     case replaced(by: String)
-    case rejected
+    case rejected(byAirline: Bool)
     /// `customer.forget` has removed the personal data.
     case erased
 
@@ -61,13 +63,13 @@ enum BookingState: Equatable, Sendable {
         case (.flown, .change), (.flown, .changeContact), (.flown, .comment), (.flown, .resend): .allowed
 
         case (.cancelled, .cancel), (.cancelled, .cancelByForce), (.cancelled, .resend): .allowed
-        case (.cancelled(byAirline: true), .comment): .allowed
+        case (.cancelled(byAirline: true), .comment), (.cancelled(byAirline: true), .exchange): .allowed
         case (.cancelled, _): .refused(.failed(.notConfirmed, "the booking is cancelled"))
 
         case (.replaced, .resend): .allowed
         case (.replaced(let successor), _): .refused(Self.wasReplaced(by: successor))
 
-        case (.rejected, .resend): .allowed
+        case (.rejected, .resend), (.rejected(byAirline: true), .exchange): .allowed
         case (.rejected, _): .refused(Self.wasRejected)
 
         case (.erased, .changeName), (.erased, .changeContact), (.erased, .comment), (.erased, .resend),
@@ -93,12 +95,11 @@ extension Booking {
     /// refuses an action determines the reply.
     func states(hasDeparted: Bool) -> [BookingState] {
         let erased: [BookingState] = isErased ? [.erased] : []
+        if let replacedBy { return erased + [.replaced(by: replacedBy)] }
         switch status {
         case .pending: return [.pending]
-        case .rejected: return [.rejected] + erased
-        case .cancelled:
-            if let replacedBy { return erased + [.replaced(by: replacedBy)] }
-            return erased + [.cancelled(byAirline: reason == .flightCancelled)]
+        case .rejected: return [.rejected(byAirline: hasLostSeat)] + erased
+        case .cancelled: return erased + [.cancelled(byAirline: reason == .flightCancelled)]
         // A cancellation that arrived while the booking was pending is about to be applied.
         case .confirmed where cancelRequested: return erased + [.cancelled(byAirline: false)]
         case .confirmed: return erased + [hasDeparted ? .flown : .confirmed]

@@ -61,8 +61,7 @@ extension Reservations {
         if change.values.fields.isEmpty { return nil }
         // Only a new e-mail address is validated, because publishers also send the fields that have not changed.
         if change.before.email != nil, let email = change.values.email, !AddressSyntax.isUsable(email) {
-            let problem = Problem(field: "email", problem: "must be \(AddressSyntax.expectation)", code: .malformed)
-            throw .refused(.invalid([problem]))
+            throw .refused(.invalid([.unusableAddress]))
         }
         if change.before.flightID != nil, let flightID = change.values.flightID {
             try moveSeat(of: booking, to: flightID, isByAirline: publisher == nil)

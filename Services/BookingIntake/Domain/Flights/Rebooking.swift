@@ -1,16 +1,28 @@
 import CarameloContract
 
-/// Assigns the passengers of a cancelled flight to alternative flights. In the order of their bookings, passengers move
-/// to the first alternative that has enough seats. Groups and families stay together.
+/// Assigns the passengers of a cancelled flight to alternative flights.
+///
+/// The ``TravelParties`` are served in the order of their bookings. Each moves to the first alternative that has enough
+/// seats and keeps its trips in order, or else to the first that has enough seats. A flight on which a member already
+/// has a seat is no alternative for the party.
 struct Rebooking {
-    /// Each alternative flight, with the bookings that move to that flight.
+    /// The other bookings on which the choice of a flight depends.
+    struct Surroundings {
+        /// All bookings of the passengers' groups, by group id.
+        var groups: [String: [Booking]] = [:]
+        /// The bookings with a seat on the alternative flights.
+        var seated: [Booking] = []
+    }
+
+    /// Each alternative flight, with the bookings that move to that flight, ordered by number.
     let moves: [(target: SeatedFlight, bookings: [Booking])]
-    /// The bookings that lose their seats.
+    /// The bookings that lose their seats, ordered by number.
     let stranded: [Booking]
 
     /// - Parameter passengers: the bookings with a seat on `flight`, ordered by number.
     init(
-        _ command: FlightCancel, of flight: SeatedFlight, passengers: [Booking], seats: SeatInventory
+        _ command: FlightCancel, of flight: SeatedFlight, passengers: [Booking], seats: SeatInventory,
+        surroundings: Surroundings = Surroundings()
     ) throws(CommandReply) {
         if flight.hasDeparted, command.force != true {
             throw .failed(.flightDeparted, "\(command.flightID) has departed: cancelling it requires force")
@@ -21,11 +33,34 @@ struct Rebooking {
             if let refusal = demand.refusal(by: seats[id]) { throw .failed(refusal, about: id) }
         }
         let targets = command.alternatives.compactMap { seats[$0] }
-        let shares = FlightCancel.share(targets.map(\.free), among: passengers) {
-            FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
+        let choices = Self.choose(among: targets, for: passengers, of: flight.stored, surroundings)
+        moves = targets.indices.map { index in (targets[index], passengers.filter { choices[$0.number] == index }) }
+        stranded = passengers.filter { choices[$0.number] == nil }
+    }
+
+    /// - Returns: the index in `targets` of each moving booking, by booking number.
+    private static func choose(
+        among targets: [SeatedFlight], for passengers: [Booking], of flight: Flight, _ surroundings: Surroundings
+    ) -> [Int: Int] {
+        var free = targets.map(\.free)
+        let onBoard = targets.map { target in
+            Set(surroundings.seated.filter { $0.isOnFlight(target.stored.flightID) }.flatMap(\.personKeys))
         }
-        moves = Array(zip(targets, shares.moving))
-        stranded = shares.staying
+        var choices: [Int: Int] = [:]
+        for party in TravelParties.of(passengers) {
+            let (people, groupIDs) = (party.flatMap(\.personKeys), Set(party.compactMap(\.groupID)))
+            func keepsOrder(_ index: Int) -> Bool {
+                let leg = TripLeg(targets[index].stored)
+                return groupIDs.allSatisfy { id in
+                    BrokenTrip(group: id, members: surroundings.groups[id] ?? [], replacing: flight, with: leg) == nil
+                }
+            }
+            let possible = targets.indices.filter { party.count <= free[$0] && onBoard[$0].isDisjoint(with: people) }
+            guard let index = possible.first(where: keepsOrder) ?? possible.first else { continue }
+            free[index] -= party.count
+            for booking in party { choices[booking.number] = index }
+        }
+        return choices
     }
 
     var reply: CommandReply {

@@ -70,7 +70,8 @@ struct AccessSet: Sendable {
             return own + needing(bookings.count { !$0.isOnFlight(target) }, on: target)
         case .exchanged(let named):
             let targets = flights(ofExchangeFor: named, in: state)
-            return own
+            // The cancellation of a booking's own flight determines what an exchange may do with the booking.
+            return own + bookings.compactMap(\.flightID).map(Subject.seats)
                 + Set(targets).flatMap { target in
                     needing(targets.count { $0 == target } - bookings.count { $0.isOnFlight(target) }, on: target)
                 }

@@ -1,19 +1,26 @@
 import CarameloContract
 
 extension FareAmounts {
-    /// The amounts at which a seat is offered and sold. A held fare takes precedence. Otherwise the flight's own base
-    /// fare and tax, where set, override the destination's amounts.
+    /// The amounts at which a seat is offered and sold. A held fare takes precedence. Otherwise the flight's own
+    /// amounts, where set, override the destination's amounts.
     static func chosen(destination: FareAmounts, flight: Flight?, held: FareAmounts?) -> FareAmounts {
         held
             ?? FareAmounts(
                 baseFare: flight?.baseFare ?? destination.baseFare, tax: flight?.tax ?? destination.tax,
-                petTax: destination.petTax)
+                petTax: flight?.petTax ?? destination.petTax)
     }
 }
 
 extension Booking {
     func price(at fare: FareAmounts) -> Price {
         fare.price(hasPet: hasPet ?? false, hasPromotion: hasPromotion ?? false)
+    }
+
+    /// The amounts of a replacement with `keep_fare`. The pet tax is the current one, except for a pet whose seat the
+    /// airline has cancelled.
+    func keptFare(insteadOf offer: FareAmounts) -> FareAmounts? {
+        if hasLostSeat, hasPet == true { return fare }
+        return fare.map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: offer.petTax) }
     }
 
     /// Whether the customer has agreed to a price: exactly the request's `expected_total`, and otherwise at most the

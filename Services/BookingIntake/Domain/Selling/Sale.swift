@@ -31,8 +31,8 @@ struct Sale {
         var holdID: String?
         /// The publisher that owns the hold; nil for the booking's own publisher.
         var holder: String?
-        /// The amounts of the replaced booking, if the request keeps its seat, base fare and tax.
-        var keptFare: FareAmounts?
+        /// The replaced booking, if the request keeps its amounts.
+        var keepsFareOf: Booking?
 
         var hold: HeldSeats.Key? {
             guard let holdID, let publisher = holder ?? booking.publisher, let flight = booking.flightID else {
@@ -91,10 +91,11 @@ struct Sale {
     /// - Returns: whether the party is booked.
     mutating func decide(_ party: [Request], replacing replaced: [Booking], keepingFares: Bool = false) -> Bool {
         var party = party
-        for (index, booking) in zip(party.indices, replaced) where keepingFares { party[index].keptFare = booking.fare }
-        for booking in replaced { seats.freeSeat(on: booking.flightID) }
+        for (index, booking) in zip(party.indices, replaced) where keepingFares { party[index].keepsFareOf = booking }
+        let seated = replaced.filter { !$0.hasLostSeat }
+        for booking in seated { seats.freeSeat(on: booking.flightID) }
         if decide(party) { return true }
-        for booking in replaced { seats.takeSeat(on: booking.flightID) }
+        for booking in seated { seats.takeSeat(on: booking.flightID) }
         omitMails(to: party)
         return false
     }
@@ -118,15 +119,14 @@ struct Sale {
             if heldFare == nil, booking.promisedTotal == nil { return .unknownHold }
             if holdUsers[key]?.contains(HoldUser(booking)) == true { return Rejection(reason: .holdUsed) }
         }
-        let kept = request.keptFare.map {
-            FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: destinationFare.petTax)
-        }
-        let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil)
-        if booking.flightID != nil, kept == nil, let refusal = demand.refusal(by: flight) {
+        let former = request.keepsFareOf
+        let keepsSeat = former?.hasLostSeat == false
+        let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil, isByAirline: former != nil)
+        if booking.flightID != nil, !keepsSeat, let refusal = demand.refusal(by: flight) {
             return Rejection(reason: .init(refusal))
         }
-        let price = booking.price(
-            at: kept ?? .chosen(destination: destinationFare, flight: flight?.stored, held: hold?.fare))
+        let offer = FareAmounts.chosen(destination: destinationFare, flight: flight?.stored, held: hold?.fare)
+        let price = booking.price(at: former?.keptFare(insteadOf: offer) ?? offer)
         guard booking.hasAgreed(to: price, heldFare: heldFare) else {
             return Rejection(reason: .priceChanged, currentTotal: price.total)
         }

@@ -10,7 +10,14 @@ extension Reservations {
         try replaced.requireOneTrip(namedIn: "requests")
         for booking in replaced { try requireAllowed([.exchange], on: booking, by: publisher) }
         let pairs = zip(replaced, exchange.requests).map { ($0, $1.request.continuing($0)) }
+        for (booking, request) in pairs where booking.hasLostSeat {
+            try requireRoute(of: booking, in: request.contents)
+        }
         guard exchange.keepsFare else { return pairs }
+        if publisher != nil, replaced.contains(where: \.hasLostSeat) {
+            let problem = "can be set only by the airline for a booking whose flight was cancelled"
+            throw .refused(.invalid([Problem(field: "keep_fare", problem: problem, code: .notAllowed)]))
+        }
         let problems = pairs.enumerated().flatMap { index, pair in
             pair.0.problemsWithKeptFare(in: pair.1.contents).map { field, problem in
                 Problem(field: "requests[\(index)].\(field)", problem: "\(problem) with keep_fare", code: .notAllowed)
@@ -18,6 +25,16 @@ extension Reservations {
         }
         guard problems.isEmpty else { throw .refused(.invalid(problems)) }
         return pairs
+    }
+
+    /// Refuses a request with another route than the booking. Any other problem of its flight rejects the request.
+    private func requireRoute(of booking: Booking, in request: BookingContents) throws(DecisionError) {
+        if let destination = request.destination, destination != booking.destination {
+            throw .refused(.failed(.wrongDestination, "\(booking.requestID) has another destination"))
+        }
+        let demand = SeatDemand(destination: booking.destination, origin: booking.schedule?.origin)
+        guard let id = request.flightID, let code = demand.refusal(by: seats[id]) else { return }
+        if code == .wrongDestination || code == .wrongOrigin { throw .refused(.failed(code, about: id)) }
     }
 }
 
@@ -29,13 +46,16 @@ extension ReceivedRequest {
 }
 
 extension Booking {
-    /// The fields of the request that conflict with `keep_fare`. A fare can be kept only for the seat that was sold.
+    /// The fields of the request that conflict with `keep_fare`. A fare can be kept only for the seat that was sold,
+    /// unless the airline has cancelled that seat.
     fileprivate func problemsWithKeptFare(in request: BookingContents) -> [(field: String, problem: String)] {
         var problems: [(field: String, problem: String)] = []
         if let other = request.destination, other != destination {
             problems.append(("destination", "must stay the same"))
         }
-        if let other = request.flightID, !isOnFlight(other) { problems.append(("flight_id", "must stay the same")) }
+        if let other = request.flightID, !isOnFlight(other), !hasLostSeat {
+            problems.append(("flight_id", "must stay the same"))
+        }
         if request.holdID != nil { problems.append(("hold_id", "is not allowed")) }
         return problems
     }

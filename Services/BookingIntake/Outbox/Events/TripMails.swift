@@ -58,7 +58,8 @@ struct TripMails {
                 continue
             }
             var mail = TripMail()
-            for booking in party.replaced where booking.mailAddress == address {
+            // The loss of a seat has had its own mail.
+            for booking in party.replaced where booking.mailAddress == address && !booking.hasLostSeat {
                 mail.outcomes += booking.outcomes.suffix(1).map { booking.copyForServices(of: $0) ?? $0 }
             }
             for booking in bookings {

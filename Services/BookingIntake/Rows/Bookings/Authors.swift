@@ -2,15 +2,14 @@ import CarameloPostgres
 import CarameloRuntime
 
 extension PostgresStatement {
-    /// An SQL expression for who requested a booking. A replacement belongs to the trip's publisher, but was requested
-    /// by the author of the exchange, who has cancelled the replaced booking. The author of a rejected exchange is not
-    /// stored.
-    /// - Parameter booking: the alias of a row with `replaces`, `request_id` and `publisher`.
+    /// An SQL expression for who requested a booking. Releases up to 1.4 stored the author of an exchange only in the
+    /// booking that it cancelled.
+    /// - Parameter booking: the alias of a row with `requested_by`, `replaces`, `request_id` and `publisher`.
     static func requestAuthor(of booking: PostgresStatement) -> PostgresStatement {
         """
-        CASE WHEN \(booking).replaces IS NULL THEN \(booking).publisher ELSE (
+        coalesce(\(booking).requested_by, CASE WHEN \(booking).replaces IS NULL THEN \(booking).publisher ELSE (
             SELECT former.cancelled_by FROM bookings former
-            WHERE former.request_id = \(booking).replaces AND former.replaced_by = \(booking).request_id) END
+            WHERE former.request_id = \(booking).replaces AND former.replaced_by = \(booking).request_id) END)
         """
     }
 }

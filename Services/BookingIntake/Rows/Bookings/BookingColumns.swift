@@ -5,6 +5,10 @@ import CarameloPostgres
 struct NewBooking: Sendable {
     let request: ReceivedRequest
     let publisher: String
+    /// Who has sent the request; nil if that is unknown.
+    var author: String?
+    /// The address of the booking that the request replaces.
+    var formerEmail: String?
     /// The group to which the request belongs.
     var groupID: String?
     /// Whether the sender waits for the outcome at a ``ReplyAddress``.
@@ -91,6 +95,11 @@ extension Booking {
         // Releases up to 0.3 stored no time of erasure. A valid request lacks a name only if it was erased.
         let isErasedByOldRelease = passengerName == nil && problems == nil
         isErased = erasedAt != nil || isErasedByOldRelease
+        // A request that arrived after the cancellation was rejected on insertion, and never had a seat.
+        if reason == .flightCancelled {
+            let wasPending = try row.optionalTime("settled_ms") != row.time("accepted_ms")
+            hasLostSeat = status == .cancelled || wasPending
+        }
         // An erasure by an earlier release did not clear the personal fields that were added later.
         if isErased { details = details.withoutPersonalData }
     }

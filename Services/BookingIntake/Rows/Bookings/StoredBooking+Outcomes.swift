@@ -12,7 +12,8 @@ extension StoredBooking {
             let confirmation = confirmation
             var cancelled = current.cancelled(at: cancellation?.at ?? confirmation.occurredAt)
             cancelled.reason = booking.reason
-            cancelled.replacedBy = booking.replacedBy
+            // A booking that has lost its seat is replaced after its cancellation, whose event must not change.
+            if booking.reason == .exchanged { cancelled.replacedBy = booking.replacedBy }
             cancelled.departsAt = cancellation?.departure
             cancelled.setRoute(cancellation?.schedule)
             return [confirmation, cancelled.inEpoch(cancellation?.epoch)]
@@ -35,6 +36,7 @@ extension StoredBooking {
             outcome.departsAt = booking.departsAt
             outcome.setRoute(booking.schedule)
         }
+        outcome.replacedBy = booking.replacedBy
         outcome.change = latestChange
         return outcome
     }
@@ -86,6 +88,8 @@ extension StoredBooking {
         outcome.reason = booking.reason
         outcome.currentTotal = decision?.currentTotal
         outcome.problems = request.problems.flatMap(StoredProblems.read)
+        // An unusable address is stored so that an erasure finds it, but is omitted like any other invalid value.
+        if outcome.problems?.contains(.unusableAddress) == true { outcome.email = nil }
         return outcome
     }
 

@@ -31,6 +31,18 @@ enum PassengerRows {
             on: connection)
     }
 
+    /// The bookings that determine which of the alternative flights suit the passengers.
+    static func surroundings(
+        of passengers: [Booking], movingTo alternatives: [String], on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Rebooking.Surroundings {
+        var surroundings = Rebooking.Surroundings()
+        if alternatives.isEmpty { return surroundings }
+        let groupIDs = Array(Set(passengers.compactMap(\.groupID)))
+        surroundings.groups = try GroupRows.members(ofGroups: groupIDs, on: connection).mapValues { $0.map(\.booking) }
+        for id in alternatives { surroundings.seated += try select(of: StoredKey(id), on: connection).map(\.booking) }
+        return surroundings
+    }
+
     /// Selects the flight's passengers and their customers with a locking clause.
     /// - Returns: the bookings, and the total number of booking and customer rows.
     private static func seated(

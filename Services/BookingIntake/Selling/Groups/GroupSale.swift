@@ -63,7 +63,8 @@ struct GroupSale: Sendable {
             let requests = new.flatMap { command in
                 command.message.requests.map {
                     NewBooking(
-                        request: $0, publisher: command.sender, groupID: command.message.groupID)
+                        request: $0, publisher: command.sender, author: command.delivery.login,
+                        groupID: command.message.groupID)
                 }
             }
             var bookings = try Insertion.insert(requests, settings, on: connection)

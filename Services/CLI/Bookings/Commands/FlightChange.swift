@@ -37,5 +37,7 @@ struct FlightChange {
         if unreachable > 0 {
             output.line("\(NumberFormat.passengers(unreachable)) without an address cannot be mailed.")
         }
+        Flights.Manifest.write(seatedToCall: await queries.seatedPassengersToCall(of: id) ?? [])
+        output.line(Flights.Manifest.reminder(of: id))
     }
 }

@@ -8,6 +8,7 @@ struct FlightDetails: ParsableArguments {
         case origin, arrives
         case baseFare = "base-fare"
         case tax
+        case petTax = "pet-tax"
         case saleEnds = "sale-ends"
     }
 
@@ -21,6 +22,8 @@ struct FlightDetails: ParsableArguments {
     var baseFare: TypedAmount?
     @Option(help: ArgumentHelp("The flight's own tax, instead of the destination's.", valueName: "amount"))
     var tax: TypedAmount?
+    @Option(help: ArgumentHelp("The flight's own pet fee, instead of the destination's.", valueName: "amount"))
+    var petTax: TypedAmount?
     @Option(
         help: ArgumentHelp(
             "When the sale ends; by default at the departure. An end within the last day moves with the departure.",
@@ -58,6 +61,7 @@ struct FlightDetails: ParsableArguments {
         command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
         command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))
         command.tax = update(.tax, try await tax?.hundredths(of: "--tax", broker))
+        command.petTax = update(.petTax, try await petTax?.hundredths(of: "--pet-tax", broker))
         command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, at: airports.origin, for: "sale_ends_at"))
     }
 
@@ -71,6 +75,7 @@ struct FlightDetails: ParsableArguments {
         case .arrives: arrives != nil
         case .baseFare: baseFare != nil
         case .tax: tax != nil
+        case .petTax: petTax != nil
         case .saleEnds: saleEnds != nil
         }
     }

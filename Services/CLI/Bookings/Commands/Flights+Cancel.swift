@@ -12,8 +12,8 @@ extension Flights {
             abstract: "Cancel a flight; its passengers move to other flights as long as those have free seats.",
             discussion: """
                 Without --yes, the command only shows which bookings would be moved or cancelled. Groups stay \
-                together, and every passenger is notified by e-mail. Afterwards the command lists the passengers who \
-                lost their seats, as `bookings flight passengers` does.
+                together, and every passenger is notified by e-mail. Afterwards the command lists the passengers to \
+                call, as `bookings flight passengers` does.
 
                 Example:
                   bookings flight cancel AV9301-2040-12-01 --move-to AV9303-2040-12-01 \\
@@ -24,7 +24,8 @@ extension Flights {
         @Option(
             help: ArgumentHelp(
                 "Move passengers to this flight on the same route. Repeat the option for up to 20 flights; each "
-                    + "party moves to the first flight that has seats for it.", valueName: "id"))
+                    + "party moves to the first flight that has seats for it, preferably one that keeps its trip in order.",
+                valueName: "id"))
         var moveTo: [String] = []
         @Flag(help: "Cancel the flight, instead of showing a preview.")
         var yes = false
@@ -52,13 +53,17 @@ extension Flights {
             Output.standard.line("Nothing was changed. To cancel the flight, add --yes.")
         }
 
-        /// Lists the passengers who have lost their seats. The flight is already cancelled, so a failure here is
+        /// Lists the passengers who must be called. The flight is already cancelled, so a failure here is
         /// printed but does not fail the command.
         private func showPassengersToCall() async {
             let list = try? await Manifest(of: id, hasLostSeats: true, broker)
             list?.write()
+            if yes, !targets.isEmpty { Output.standard.line(Manifest.reminder(of: id)) }
             if list?.isEmpty == true { return }
-            Output.standard.line("As a workbook: bookings flight passengers \(id.printable) --output phone.xlsx")
+            Output.standard.line("As a workbook: bookings flight passengers \(id.shellWord) --output phone.xlsx")
+            guard let first = list?.passengers.first else { return }
+            Output.standard.line(
+                "To rebook a passenger at the price paid: bookings trip move \(first.bookingNumber) --to FLIGHT")
         }
 
         /// - Returns: the number of bookings that are or would be cancelled; 0 with `--json`.
@@ -85,7 +90,7 @@ extension Flights {
             let output = Output.standard
             let origin = flight.origin.map { " --origin \($0.shellWord)" } ?? ""
             output.line(
-                output.styled("\(cancelled.counted("booking")) would be cancelled permanently. ", .yellow)
+                output.styled("\(cancelled.counted("booking")) would be cancelled. ", .yellow)
                     + "Before you add --yes, look for more flights, and add each with --move-to:")
             output.line("  bookings flight list\(origin) --destination \(flight.destination.shellWord) --seats 1")
         }
@@ -117,16 +122,13 @@ extension Flights {
         }
 
         private func showPassengers() async throws {
-            var free: [Int] = []
             for target in targets {
                 let other = try await broker.fetch(FlightQuery(flightID: target))
                 if let other { Output.standard.line(other.headline(on: .standard)) }
-                free.append(other.map { $0.seats - $0.seatsInUse } ?? 0)
             }
-            let passengers = try await Manifest(of: id, hasLostSeats: false, broker).passengers
-            let (shares, staying) = FlightCancel.share(free, among: passengers) {
-                FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
-            }
+            var query = PassengersQuery(flightID: id)
+            query.alternatives = targets
+            let passengers = try await broker.passengers(query)
             let phone = passengers.contains { $0.phone != nil } ? "PHONE" : ""
             var table = Table([
                 .text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text(targets.isEmpty ? "" : "TO"),
@@ -141,8 +143,8 @@ extension Flights {
                     table.add(cells.map { .init($0) })
                 }
             }
-            for (target, share) in zip(targets, shares) { add(share, "move", to: target) }
-            add(staying, "be cancelled")
+            for target in targets { add(passengers.filter { $0.movesTo == target }, "move", to: target) }
+            add(passengers.filter { $0.movesTo == nil }, "be cancelled")
             table.write(to: .standard)
         }
     }

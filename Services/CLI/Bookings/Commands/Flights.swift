@@ -71,5 +71,6 @@ extension SaleTerms {
         if let saleEndsAt { facts.add(["Sale ends", .init(airports.origin.inWords(saleEndsAt))]) }
         if let baseFare { facts.add(["Own fare", .init(Installation.amount(baseFare))]) }
         if let tax { facts.add(["Own tax", .init(Installation.amount(tax))]) }
+        if let petTax { facts.add(["Own pet fee", .init(Installation.amount(petTax))]) }
     }
 }

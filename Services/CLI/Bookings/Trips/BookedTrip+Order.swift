@@ -6,7 +6,7 @@ extension BookedTrip {
     func orderWarnings(moving bookings: [BookingSummary], to target: Flight, _ queries: QueryClient) async -> [String] {
         var seats: [TripLeg.Seat] = []
         var departures = [target.flightID: target.airports.origin.inWords(target.departsAt)]
-        for booking in confirmed {
+        for booking in confirmed + bookings.filter(\.awaitsRebooking) {
             guard let id = booking.details.flightID, let departure = booking.details.departsAt else { continue }
             let isMoved = bookings.contains { $0.id == booking.id }
             let leg =

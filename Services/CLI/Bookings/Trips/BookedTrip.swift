@@ -15,7 +15,13 @@ struct BookedTrip: Sendable {
 
     var confirmed: [BookingSummary] { bookings.filter(\.isConfirmed) }
 
-    func hasDeparted(_ booking: BookingSummary) -> Bool { booking.details.departsAt.map { $0 <= now } ?? false }
+    /// The confirmed bookings, and the bookings that have lost their seats and can be rebooked.
+    var movable: [BookingSummary] { bookings.filter { $0.isConfirmed || $0.awaitsRebooking } }
+
+    /// A cancelled flight never departs.
+    func hasDeparted(_ booking: BookingSummary) -> Bool {
+        !booking.awaitsRebooking && booking.details.departsAt.map { $0 <= now } == true
+    }
 
     /// A suffix such as ` of group family-7`; empty for a trip without a group.
     var ofGroup: String { groupID.map { " of group \($0.printable)" } ?? "" }
@@ -30,6 +36,8 @@ struct BookedTrip: Sendable {
 
 extension BookingSummary {
     var isConfirmed: Bool { outcome?.status == .confirmed }
+
+    var awaitsRebooking: Bool { outcome?.awaitsRebooking == true }
 
     /// False for a booking that an exchange has replaced.
     var isCancelledWithoutReplacement: Bool { outcome?.displayStatus == .cancelled }

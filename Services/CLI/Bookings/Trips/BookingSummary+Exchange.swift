@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import FoundationEssentials
 
 extension BookingSummary {
     /// The request for a booking that replaces this booking, without an id and a price. The passenger, the contact
@@ -28,6 +29,34 @@ extension BookingSummary {
     func price(hasPet: Bool, petTax: Int) -> Int {
         FareAmounts(baseFare: outcome?.baseFare ?? 0, tax: outcome?.tax ?? 0, petTax: petTax)
             .price(hasPet: hasPet, hasPromotion: outcome?.hasPromotion ?? false).total
+    }
+}
+
+extension [BookingSummary] {
+    /// The ``BookingSummary/replacement(on:hasPet:)`` of each booking.
+    func replacements(on target: Flight?, hasPet: Bool?) throws(TripProblem) -> [BookingRequest] {
+        let requests = compactMap { $0.replacement(on: target, hasPet: hasPet) }
+        if requests.count == count { return requests }
+        throw TripProblem(code: .notConfirmed, message: "A booking whose data was erased can't be exchanged.")
+    }
+}
+
+extension TripExchange {
+    static let rebookingNote =
+        "The lost seats already count as refunded. If the seller has paid that refund, the new bookings must be paid."
+
+    /// Builds the command with new request ids, because a rejected id can't be reused. Repeating the command is still
+    /// safe, because a booking can be replaced only once.
+    /// - Parameter prices: the expected total of each request, if it is known.
+    init(of bookings: [BookingSummary], for requests: [BookingRequest], at prices: [Int?]) {
+        let prefix = UUID().uuidString.lowercased()
+        let replacements = bookings.indices.map { index in
+            var request = requests[index]
+            request.requestID = "\(prefix).\(index + 1)"
+            request.expectedTotal = prices[index]
+            return Replacement(of: bookings[index].id, with: request)
+        }
+        self.init(requests: replacements)
     }
 }
 

@@ -47,7 +47,7 @@ struct TripSelection {
 
     /// The bookings that move to `target`. A departed flight is included only if it is named as the leg.
     func toMove(to target: Flight) throws(TripProblem) -> [BookingSummary] {
-        let bookings = try leaving(for: target) { $0.details.flightID == target.flightID }
+        let bookings = try leaving(for: target) { $0.isConfirmed && $0.details.flightID == target.flightID }
         if bookings.allSatisfy({ $0.hasRoute(of: target) }) { return bookings }
         throw TripProblem(
             code: .wrongDestination,
@@ -61,7 +61,7 @@ struct TripSelection {
     ///   - hasPet: whether the new bookings have a pet; nil to keep the current value.
     func toExchange(to target: Flight?, hasPet: Bool?) throws(TripProblem) -> [BookingSummary] {
         func isDone(_ booking: BookingSummary) -> Bool {
-            (target == nil || booking.details.flightID == target?.flightID)
+            booking.isConfirmed && (target == nil || booking.details.flightID == target?.flightID)
                 && (hasPet == nil || booking.outcome?.hasPet == hasPet)
         }
         var bookings: [BookingSummary]
@@ -74,11 +74,14 @@ struct TripSelection {
             let skipsFlown = legs.isEmpty && !unflown.isEmpty
             bookings = (skipsFlown ? unflown : bookings).filter { trip.hasDeparted($0) || !isDone($0) }
         }
+        if let target, bookings.contains(where: { $0.awaitsRebooking && !$0.hasRoute(of: target) }) {
+            throw .ambiguous("A passenger who has lost a seat can be rebooked only on the same route.")
+        }
         if bookings.contains(where: trip.hasDeparted) {
             throw departed(bookings.filter(trip.hasDeparted), "To rebook a missed flight, use `bookings trip move`.")
         }
         // Adding a pet requires `--passenger`, because every member of a family would otherwise be charged for it.
-        let people = trip.passengers(of: trip.confirmed)
+        let people = trip.passengers(of: trip.movable)
         guard hasPet == true, passengers.isEmpty, people.count > 1 else { return bookings }
         throw .ambiguous("Say with --passenger who travels with the pet: \(people.namesAndNumbers).")
     }
@@ -86,7 +89,7 @@ struct TripSelection {
     /// Returns the bookings that leave their flight for `target`, except those for which `isDone` is true.
     private func leaving(for target: Flight, isDone: (BookingSummary) -> Bool) throws(TripProblem) -> [BookingSummary] {
         guard legs.count < 2 else { throw .ambiguous("--to replaces one leg. Run the command once for each --leg.") }
-        let (leg, own) = (legs.first, ofPassengers(trip.confirmed))
+        let (leg, own) = (legs.first, ofPassengers(trip.movable))
         let source = if let leg { Optional(leg) } else { try onlyLeg(among: own, like: target) }
         let onSource = own.filter { $0.details.flightID == source && (leg != nil || $0.hasRoute(of: target)) }
         // A leg without bookings is a mistake, unless the passengers have already left it for the target.

@@ -23,7 +23,7 @@ extension BookedTrip {
     func warnings(aboutMoving bookings: [BookingSummary], to flightID: String) -> [String] {
         var warnings = warnings(aboutChildrenWithout: bookings)
         let together = bookings + confirmed.filter { $0.details.flightID == flightID }
-        if !bookings.isEmpty, together.allSatisfy(\.isChild), confirmed.contains(where: { !$0.isChild }) {
+        if !bookings.isEmpty, together.allSatisfy(\.isChild), movable.contains(where: { !$0.isChild }) {
             warnings.append("Only children would be on \(flightID): \(together.namesAndNumbers).")
         }
         for flight in bookings.filter(hasDeparted).flightIDs {

@@ -2,7 +2,6 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import FoundationEssentials
 
 extension Trips {
     /// The subcommand `bookings trip exchange`.
@@ -17,7 +16,8 @@ extension Trips {
                 Otherwise a new booking has the pet and the promotion of the booking that it replaces.
 
                 Without --leg, --to replaces the only leg on the route of the new flight, and --pet alone applies to \
-                all legs that have not been flown.
+                all legs that have not been flown. A passenger who has lost a seat on a cancelled flight can be \
+                rebooked with --to; `trip move` does so at the price that was paid.
 
                 Examples:
                   bookings trip exchange 1042 --to AV12-2040-12-31
@@ -44,11 +44,7 @@ extension Trips {
                 var target: Flight?
                 if let to { target = try await options.flight(to) }
                 let bookings = try selection.toExchange(to: target, hasPet: pet)
-                let requests = bookings.compactMap { $0.replacement(on: target, hasPet: pet) }
-                guard requests.count == bookings.count else {
-                    throw TripProblem(
-                        code: .notConfirmed, message: "A booking whose data was erased can't be exchanged.")
-                }
+                let requests = try bookings.replacements(on: target, hasPet: pet)
                 let keepsFare = zip(requests, bookings).allSatisfy { $0.flightID == $1.details.flightID }
                 let prices = try await prices(of: bookings, on: target, keepsFare: keepsFare)
                 var plan = TripPlan(
@@ -57,6 +53,7 @@ extension Trips {
                 let fare = keepsFare ? "the fare that was paid" : "today's fare"
                 let petNote = pet.map { "The new bookings are \($0 ? "with" : "without") a pet, at \(fare)." }
                 plan.notes = [target?.asNewFlight, petNote, balance].compactMap(\.self)
+                if bookings.contains(where: \.awaitsRebooking) { plan.notes.append(TripExchange.rebookingNote) }
                 if let target {
                     plan.warnings = Self.warnings(aboutExchanging: bookings, of: trip, for: target)
                     plan.warnings += try await broker.lookUp {
@@ -65,17 +62,15 @@ extension Trips {
                 }
                 try Self.check(plan, costs: expected)
                 guard try options.approves(plan) else { return }
-                var exchange = Self.exchange(of: bookings, for: requests, at: prices)
+                var exchange = TripExchange(of: bookings, for: requests, at: prices)
                 exchange.keepsFare = keepsFare
-                try await send(exchange, replacing: bookings, balance)
+                let result = "Exchanged \(bookings.count.counted("booking")). \(balance)"
+                try await options.send(exchange, replacing: bookings, result: result)
             }
         }
 
         private func prices(of bookings: [BookingSummary], on target: Flight?, keepsFare: Bool) async throws -> [Int] {
-            var queries = bookings.map { $0.quote(on: target, hasPet: pet) }
-            // If the fare is kept, only the destination's pet fee is needed. The quote omits the flight, which may no
-            // longer be on sale.
-            for index in queries.indices where keepsFare { queries[index].flightID = nil }
+            let queries = bookings.map { $0.quote(on: target, hasPet: pet) }
             guard let quotes = try await queries.quotes(by: { try await broker.fetch($0) }) else {
                 throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
             }
@@ -97,21 +92,6 @@ extension Trips {
             else { return }
             let message = "The new bookings cost \(Installation.amount(total)), not \(Installation.amount(expected))."
             throw TripProblem(reply: .failed(.priceChanged, message))
-        }
-
-        /// Builds the command with new request ids, because a rejected id can't be reused. Repeating the command is
-        /// still safe, because a booking can be replaced only once.
-        private static func exchange(
-            of bookings: [BookingSummary], for requests: [BookingRequest], at prices: [Int]
-        ) -> TripExchange {
-            let prefix = UUID().uuidString.lowercased()
-            let replacements = bookings.indices.map { index in
-                var request = requests[index]
-                request.requestID = "\(prefix).\(index + 1)"
-                request.expectedTotal = prices[index]
-                return TripExchange.Replacement(of: bookings[index].id, with: request)
-            }
-            return TripExchange(requests: replacements)
         }
 
         private static func balance(_ difference: Int) -> String {

@@ -14,6 +14,9 @@ extension Trips {
                 Without --leg, it moves the only leg on the route of the new flight. To rebook a missed flight, name \
                 that flight with --leg.
 
+                A passenger who has lost a seat on a cancelled flight is rebooked once, with a new booking number. \
+                The ledger keeps the refund, and shows a new sale at the same price.
+
                 Examples:
                   bookings trip move 1042 --to AV12-2040-12-31
                   bookings trip move 1042 --leg AV10-2040-12-30 --passenger eva \\
@@ -33,12 +36,21 @@ extension Trips {
                     await bookings.map { $0.quote(on: target) }.quotes { await queries.read($0) }?.map(\.totalPrice)
                 }
                 let isMissed = bookings.contains(where: trip.hasDeparted)
-                plan.notes = [target.asNewFlight, Self.fareNote(plan.difference, canExchange: !isMissed)]
+                let hasLostSeats = bookings.contains(where: \.awaitsRebooking)
+                let note = Self.fareNote(plan.difference, canExchange: !isMissed)
+                plan.notes = [target.asNewFlight, note] + (hasLostSeats ? [TripExchange.rebookingNote] : [])
                 plan.warnings = trip.warnings(aboutMoving: bookings, to: target.flightID)
                 plan.warnings += try await options.broker.lookUp {
                     await trip.orderWarnings(moving: bookings, to: target, $0)
                 }
+                let requests = hasLostSeats ? try bookings.replacements(on: target, hasPet: nil) : []
                 guard try options.approves(plan) else { return }
+                if hasLostSeats {
+                    var exchange = TripExchange(of: bookings, for: requests, at: bookings.map(\.outcome?.totalPrice))
+                    exchange.keepsFare = true
+                    let result = "Rebooked \(bookings.count.counted("booking")) on \(target.flightID)."
+                    return try await options.send(exchange, replacing: bookings, result: result)
+                }
                 try await options.send(
                     TripChange(requestIDs: bookings.map(\.id), flightID: target.flightID),
                     result: "Moved \(bookings.count.counted("booking")) to \(target.flightID).")

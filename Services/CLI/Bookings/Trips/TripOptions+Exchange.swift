@@ -5,8 +5,8 @@ import CarameloContract
 import CarameloLanguages
 
 /// Sends an exchange, and prints its result.
-extension Trips.ExchangeTrip {
-    func send(_ exchange: TripExchange, replacing old: [BookingSummary], _ balance: String) async throws {
+extension TripOptions {
+    func send(_ exchange: TripExchange, replacing old: [BookingSummary], result: String) async throws {
         try await broker.connected { client throws(ClientError) in
             let reply = try await TripOptions.mayTimeOut { () throws(ClientError) in
                 try await client.exchange(exchange, of: broker.publisher, timeout: broker.options.commandTimeout)
@@ -18,8 +18,7 @@ extension Trips.ExchangeTrip {
             }
             switch reply {
             case .answered(let answer) where answer.bookings.allSatisfy({ $0.status != .rejected }):
-                options.conclude(
-                    "Exchanged \(old.count.counted("booking")). \(balance)", brokenTrips: answer.brokenTrips)
+                conclude(result, brokenTrips: answer.brokenTrips)
                 if !broker.json { Self.table(of: answer, replacing: old).write(to: .standard, indent: 2) }
                 return .success
             case .answered(let answer) where !broker.json: Self.explain(answer)
