@@ -108,6 +108,21 @@ struct TripTests {
         #expect(check(trip, stored: trip.finalState.view).kinds == (isKept ? [] : [.unexpected]))
     }
 
+    @Test("a lost seat is replaced once, and keeps its fare only by the airline's key", arguments: [false, true])
+    func lostSeat(isNamed: Bool) {
+        var state = trip(.release("h"), isNamed: isNamed).finalState
+        state.apply(Chain.Link(.end(flight: "F", moveTo: [])))
+        #expect(state.lostSeats == Set(ids))
+        func rebook(as id: String, keepsFare: Bool) -> Set<Reply> {
+            var request = Sample.request(id, ["flight_id": .text("G"), "replaces": .text("t.0")])
+            if keepsFare { request.keptFare = state.paid["t.0"] }
+            return state.apply(Chain.Link(.trip(.exchange([request]))))
+        }
+        #expect(rebook(as: "t.a", keepsFare: true) == [isNamed ? .refused("invalid_request") : .done])
+        #expect(rebook(as: "t.b", keepsFare: false) == [isNamed ? .done : .refused("not_confirmed")])
+        #expect(state.view.members["t.0"]?.replacedBy == (isNamed ? "t.b" : "t.a"))
+    }
+
     @Test("a replacement keeps the pet unless it states otherwise", arguments: [nil, false] as [Bool?])
     func keptPet(hasPet: Bool?) {
         var trip = trip(.exchange([Sample.request("t.a", ["replaces": .text("t.0"), "has_pet": .flag(true)])]))

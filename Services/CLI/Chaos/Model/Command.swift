@@ -39,7 +39,7 @@ package enum Command: Sendable, Hashable {
         case .end(let flight, let others, let force):
             Array(
                 """
-                {"flight_id": \(Value.quoted(flight)), "move_to": \(Value.oneOrList(others))\
+                {"flight_id": \(Value.quoted(flight))\(others.isEmpty ? "" : ", \"move_to\": " + Value.oneOrList(others))\
                 \(force ? ", \"force\": true" : "")}
                 """.utf8)
         case .set(let change): change.body

@@ -37,7 +37,11 @@ package struct TripMaker: Sendable {
             script.addCommand()
             if random.happens(25) { script.endRound() }
         }
-        if random.happens(25) { script.depart() }
+        if random.happens(25) {
+            script.depart()
+        } else if !isUpgrading, random.happens(35) {
+            script.cancelFlight()
+        }
         return script.trip
     }
 }

@@ -4,8 +4,8 @@ import CarameloRandom
 /// Generates the commands of one trip. It tracks their effects, so that each command refers to the current bookings.
 ///
 /// No refused command may become executable later, because a late duplicate would then take effect. For that reason, a
-/// change always moves a whole leg to a flight that none of the leg's bookings is on, and a departure happens only at
-/// the end of the script.
+/// change always moves a whole leg to a flight that none of the leg's bookings is on, and a flight departs or is
+/// cancelled only at the end of the script.
 struct TripScript {
     private(set) var trip: Trip
     private var state: TripState
@@ -89,6 +89,22 @@ struct TripScript {
             add(.trip(.exchange(replacements(for: confirmed(), on: outbound.first { $0 != flight } ?? returnFlight))))
         default: if flight != returnFlight { move() }
         }
+    }
+
+    /// Cancels a booked outbound flight, and then tries twice to rebook its passengers, often at their former amounts.
+    mutating func cancelFlight() {
+        let booked = confirmed { $0.flight != returnFlight }
+        guard let flight = random.one(of: booked).flatMap({ state.view.members[$0]?.details.flight }) else { return }
+        let ids = confirmed { $0.flight == flight }
+        endRound()
+        add(.end(flight: flight, moveTo: []))
+        for _ in 1...2 {
+            guard let target = random.one(of: outbound.filter { $0 != flight }) else { return }
+            var requests = replacements(for: ids, on: target)
+            if random.happens(60) { for (index, id) in ids.enumerated() { requests[index].keptFare = state.paid[id] } }
+            add(.trip(.exchange(requests)))
+        }
+        if random.happens(50) { add(.trip(.cancel(ids))) }
     }
 
     private mutating func move() {

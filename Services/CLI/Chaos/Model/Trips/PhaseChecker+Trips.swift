@@ -76,6 +76,7 @@ extension PhaseChecker {
     /// so that one error is not reported again for every statistic.
     private mutating func adopt(_ state: TripState, of trip: Trip) {
         after.flights.merge(state.flights) { $1 }
+        after.cancelledFlights.formUnion(state.cancelledFlights)
         for (id, flight) in state.flights { schedules[id, default: []].insert(flight) }
         for requests in state.sales {
             let group = SentGroup(id: trip.id, requests)
@@ -83,7 +84,9 @@ extension PhaseChecker {
             for id in requests.map(\.id) where after.bookings[id]?.isLive == true {
                 if let details = phase.traces[id]?.details { after.bookings[id]?.correct(to: details) }
                 after.bookings[id]?.isCancelled = phase.outcomes[id]?.cancelled != nil
-                after.bookings[id]?.isExchanged = state.view.members[id]?.replacedBy != nil
+                let hasLostSeat = state.lostSeats.contains(id)
+                after.bookings[id]?.isFlightCancelled = hasLostSeat
+                after.bookings[id]?.isExchanged = !hasLostSeat && state.view.members[id]?.replacedBy != nil
             }
         }
     }

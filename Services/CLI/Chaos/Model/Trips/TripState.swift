@@ -7,6 +7,9 @@ package struct TripState: Sendable {
     package private(set) var sales: [[SentRequest]] = []
     /// The requests of the rejected exchanges. They are not part of the trip.
     package private(set) var rejected: [String] = []
+    package private(set) var cancelledFlights: Set<String> = []
+    /// The bookings that were cancelled with their flight, whether or not they have been replaced since.
+    package private(set) var lostSeats: Set<String> = []
     /// The details of each booking as requested, and after each of its changes.
     private(set) var versions: [String: [Details]] = [:]
     /// The amounts of each accepted booking, by request id.
@@ -58,6 +61,7 @@ package struct TripState: Sendable {
                 destination: change.destination, departs: TimeParser.milliseconds(change.departs) ?? 0,
                 seats: change.seats,
                 revision: change.revision, baseFare: change.baseFare)
+        case .end(let flight, _, _): cancel(flight)
         case .request(let request): sell([request])
         case .group(let group):
             view.groupID = group.id
@@ -69,12 +73,7 @@ package struct TripState: Sendable {
             for id in ids { view.members[id]?.status = .cancelled }
         case .trip(.exchange(let sent)) where !sales.contains(where: { $0.map(\.id) == sent.map(\.id) }):
             let requests = sent.map(continuing)
-            var codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
-            for request in requests where request.keptFare != nil {
-                if request.flight != formerFlight(of: request) || request.fields["hold_id"] != nil {
-                    codes.append("invalid_request")
-                }
-            }
+            let codes = requests.flatMap(refusals(ofReplacement:))
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             sell(requests)
         // The limit on holds is a setting, so a refusal is allowed. The exchange has the same result without its hold,
@@ -83,6 +82,25 @@ package struct TripState: Sendable {
         default: break
         }
         return [.done]
+    }
+
+    /// Cancels a flight without alternatives.
+    private mutating func cancel(_ flight: String) {
+        cancelledFlights.insert(flight)
+        flights[flight]?.seats = 0
+        for (id, member) in view.members where member.status == .confirmed && member.details.flight == flight {
+            view.members[id]?.status = .cancelled
+            lostSeats.insert(id)
+        }
+    }
+
+    private func refusals(ofReplacement request: SentRequest) -> [String] {
+        guard let old = request.replaces else { return [] }
+        let awaitsRebooking = lostSeats.contains(old) && view.members[old]?.replacedBy == nil
+        let codes = awaitsRebooking ? [] : refusals(of: [old], needsConfirmed: true, needsFutureFlight: true)
+        guard request.keptFare != nil else { return codes }
+        let mayKeepFare = awaitsRebooking ? !isNamed : request.flight == formerFlight(of: request)
+        return codes + (mayKeepFare && request.fields["hold_id"] == nil ? [] : ["invalid_request"])
     }
 
     /// Accepts all requests and cancels the bookings that they replace, or rejects all requests.
