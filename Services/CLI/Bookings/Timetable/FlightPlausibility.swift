@@ -27,8 +27,8 @@ struct FlightPlausibility {
         return warnings
     }
 
-    /// Whether the fare or the tax changes to a nonzero amount. Zero is the same in every currency.
-    var setsAmount: Bool { changed(\.baseFare) ?? 0 > 0 || changed(\.tax) ?? 0 > 0 }
+    /// Whether the fare or a tax changes to a nonzero amount. Zero is the same in every currency.
+    var setsAmount: Bool { [changed(\.baseFare), changed(\.tax), changed(\.petTax)].contains { $0 ?? 0 > 0 } }
 
     var amountWarnings: [TimetableRemark] {
         var warnings: [TimetableRemark] = []
@@ -42,6 +42,7 @@ struct FlightPlausibility {
         if let tax = changed(\.tax), tax > 0, tax < destination.tax || tax > terms.baseFare ?? destination.baseFare {
             compare(.tax, tax, with: destination.tax)
         }
+        if let petTax = changed(\.petTax), petTax > 0 { compare(.petTax, petTax, with: destination.petTax) }
         return warnings
     }
 

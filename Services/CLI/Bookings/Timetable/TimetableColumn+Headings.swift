@@ -45,6 +45,7 @@ extension TimetableColumn {
         (.seats, [.seats], [.term(.number), .term(.quantity), .term(.total)]),
         (.baseFare, [.term(.fare)], [.price]),
         (.tax, [.term(.tax)], [.price]),
+        (.petTax, [.term(.tax), .term(.pet)], [.price]),
         (.saleEndsAt, [.term(.sale), .end], [.term(.date), .term(.time)]),
         (.status, [.term(.status)], [.term(.flight)]),
         (.status, [.term(.state)], [.term(.flight)]),

@@ -14,6 +14,7 @@ enum TimetableColumn: String, CaseIterable {
     case saleEndsAt = "sale_ends_at"
     /// Marks cancelled flights. A file can't change a status.
     case status
+    case petTax = "pet_tax"
     /// The days of the departure and the arrival, for files that have only times of day in the other columns.
     case date
     case arrivalDate = "arrival_date"
@@ -21,7 +22,7 @@ enum TimetableColumn: String, CaseIterable {
     static let exported = allCases.filter { $0 != .date && $0 != .arrivalDate }
 
     var isTime: Bool { [.departsAt, .arrivesAt, .saleEndsAt, .date, .arrivalDate].contains(self) }
-    var isAmount: Bool { self == .baseFare || self == .tax }
+    var isAmount: Bool { [.baseFare, .tax, .petTax].contains(self) }
 
     /// Matches the heading of an exported column, ignoring case, spaces and punctuation.
     init?(exportedName: String) {
@@ -41,6 +42,7 @@ enum TimetableColumn: String, CaseIterable {
         case .seats: terms.seats.map { .number($0) }
         case .baseFare: terms.baseFare.map { .amount($0) }
         case .tax: terms.tax.map { .amount($0) }
+        case .petTax: terms.petTax.map { .amount($0) }
         case .saleEndsAt: terms.saleEndsAt.map { timeCell($0, airports) }
         }
     }

@@ -40,6 +40,7 @@ extension TimetablePlan.Entry {
         omit(&changes.origin, ifEqualTo: stored?.origin)
         omit(&changes.baseFare, ifEqualTo: stored?.baseFare)
         omit(&changes.tax, ifEqualTo: stored?.tax)
+        omit(&changes.petTax, ifEqualTo: stored?.petTax)
         // If these times were omitted, they would move with a new departure.
         if changes.departsAt == nil || stored?.arrivesAt == nil {
             omit(&changes.arrivesAt, ifEqualTo: stored?.arrivesAt)

@@ -36,6 +36,7 @@ struct TimetableRowReader {
         command.arrivesAt = update(.arrivesAt) { column, _ in try times.time(column, departure: departure) }
         command.baseFare = update(.baseFare, amount)
         command.tax = update(.tax, amount)
+        command.petTax = update(.petTax, amount)
         command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
         warnings = times.warnings.distinct
         // A cell that equals the stored name must not become a change because its spaces were cleaned.
