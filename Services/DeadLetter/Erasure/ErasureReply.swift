@@ -16,7 +16,8 @@ struct ErasureReply: Encodable {
             bookings: person.bookings, letters: letters.prefix(Self.maxLetters).map(\.description).sorted())
         reply.upcoming = person.upcoming.map { Array($0.prefix(Self.maxBookings)) }
         reply.pending = person.pending.map { Array($0.prefix(Self.maxBookings)) }
-        reply.requestIDs = person.emptied ?? []
+        // By the absence of this list, `bookings forget` recognizes that release 1.4 has executed its preview.
+        reply.requestIDs = person.by == nil ? nil : person.emptied ?? []
         reply.purged = purged
         self.reply = reply
         let lacksBookings = person.emptied.map { $0.count < person.bookings } ?? false
