@@ -13,7 +13,8 @@ struct Forget: AsyncParsableCommand {
             --trip or --booking, or add --yes to erase them all.
 
             The exit status is 0 only if nothing remains to be done. It is 1 if a booking is pending or has an \
-            upcoming flight, or if a dead letter stays because it also concerns other people.
+            upcoming flight, or if a dead letter stays because it also concerns other people. It is 2 if the address \
+            has no such trip or booking.
 
             Without --trip and --booking, the command scans all bookings, which takes minutes for many millions, so \
             --timeout is 900 by default.

@@ -29,7 +29,7 @@ struct BookingsCommandTests {
             let advice = try await system.command("advice --json")
             #expect(try JSON.decode(Advice.self, from: Array(advice.utf8)).candies.days == 28)
 
-            #expect(try await system.command("forget ana@example.com --yes --json").contains(#""bookings":1"#))
+            #expect(try await system.command("forget ana@example.com --force --json").contains(#""bookings":1"#))
             for line in ["status r-1", "flight passengers AV1", "comments"] {
                 let shown = try await system.command(line)
                 #expect(!shown.contains("Ana") && !shown.contains("maleta"), "\(line): \(shown)")

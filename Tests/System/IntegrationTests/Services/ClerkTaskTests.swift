@@ -32,7 +32,9 @@ struct ClerkTaskTests {
             }
             try await eventually("the letters") { try await system.deadLetters().count == 2 }
             let history = try await system.command("status f.1 \(longTimeout)")
-            for part in ["Requested by bookings", "marta@example.com → m@example.com", "Eva Ruiz", "Dead letters ("] {
+            for part in [
+                "Requested by \(system.login)", "marta@example.com → m@example.com", "Eva Ruiz", "Dead letters (",
+            ] {
                 #expect(history.contains(part), "\(history)")
             }
             let json = try JSON.object(Array(await system.command("status f.1 --json --story \(longTimeout)").utf8))

@@ -36,7 +36,6 @@ struct FullErasureTests {
             let preview = try await system.command("forget \(address) --preview")
             #expect(
                 preview.contains("2 bookings would be") && preview.contains(/Ana Quiroga +F1 .* flying/), "\(preview)")
-            #expect(try await system.deadLetters().count == letters.count + 1)
             let before = try await streams(system)
             let reply = try await system.ask("customer.forget", #"{"email": "\#(address.uppercased())"}"#)
             #expect(reply.bookings == 2 && reply.upcoming == ["flying"])

@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloMailServer
 import CarameloSupport
-import Glibc
+import Foundation
 import Testing
 
 @Suite(
@@ -118,7 +118,7 @@ struct StormDayTests {
             #expect(["Carmen", "Tomas", "Luis", "unrelated trips"].allSatisfy(stopped.contains), "\(stopped)")
             try await system.onTerminal("forget \(address)", typing: "n\n", status: 1)
             #expect(
-                try await system.command("forget \(address) --booking other", status: 1).contains("no booking other"))
+                try await system.command("forget \(address) --booking other", status: 2).contains("no booking other"))
             #expect(try await system.bookings("passenger_name IS NOT NULL") == 3)
 
             #expect(try await system.command("forget \(address) --trip carmen").contains("2 dead letters were purged"))

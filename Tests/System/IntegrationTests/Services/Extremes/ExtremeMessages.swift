@@ -21,7 +21,7 @@ struct ExtremeMessage {
         body.components(separatedBy: "\"\(field)\":\"").dropFirst().map { String($0.prefix { $0 != "\"" }) }
     }
 
-    /// The request ids of the bookings that a trip command refers to.
+    /// The request ids of the bookings that a trip command or an erasure refers to.
     var tripMembers: [String] {
         let object = try? JSONSerialization.jsonObject(with: Data(body.utf8)) as? [String: Any]
         return object?["request_ids"] as? [String] ?? texts(of: "replaces")

@@ -48,7 +48,7 @@ extension ExtremeSender {
         }
         for message in messages where !key.hasPrefix("trip.") {
             var request = Self.seatedRequest
-            request.id = message["request_id"] ?? request.id
+            request.id = message["request_id"] ?? message.tripMembers.first ?? request.id
             request.email = message["email"].flatMap { key == "booking.change" ? nil : $0 } ?? request.email
             if let flight = message["flight_id"], key != "booking.change" {
                 request.more = #", "flight_id": "\#(flight)""#
