@@ -41,7 +41,8 @@ struct ImportRun: Sendable {
         let client: BookingClient
         let otherLogin: String?
         do throws(ClientError) {
-            client = BookingClient(addresses: try BrokerAddresses.find(option: broker.options.url), name: broker.name)
+            client = BookingClient(
+                addresses: try BrokerAddresses.find(option: broker.options.url), name: broker.name, isClerk: true)
             try await client.connect(timeout: broker.options.connectTimeout)
             otherLogin = try await broker.otherLogin(of: client)
         } catch {
