@@ -763,14 +763,14 @@ operations:
     summary: Cancel a flight.
     description: |-
       A single transaction moves the flight's bookings, in order of booking number, to the first flight in
-      `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats. A
-      flight on which one of them already has a seat is skipped. The remaining bookings are cancelled, or
-      rejected if they are still pending; `trip.exchange` can replace them later. Each flight in `move_to`
-      must have the same destination and, if both flights have an origin, the same origin.
+      `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats.
+      Nobody is moved to a flight on which that passenger already has a seat. The remaining bookings are
+      cancelled, or rejected if they are still pending; `trip.exchange` can replace them later. Each flight in
+      `move_to` must have the same destination and, if both flights have an origin, the same origin.
 
-      A group moves together or not at all. A child under 12 whose own group has no adult on the flight stays
-      with all bookings under its e-mail address, unless there are more than nine. Otherwise separate orders
-      move separately.
+      A group moves together or not at all, except to join a member who is on the new flight. A child under 12
+      whose own group has no adult on the flight stays with all bookings under its e-mail address, unless
+      there are more than nine. Otherwise separate orders move separately.
 
       Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
       seat, or whose new flight conflicts with another flight of the group.

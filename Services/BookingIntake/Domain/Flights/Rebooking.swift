@@ -4,7 +4,7 @@ import CarameloContract
 ///
 /// The ``TravelParties`` are served in the order of their bookings. Each moves to the first alternative that has enough
 /// seats and keeps its trips in order, or else to the first that has enough seats. A flight on which a member already
-/// has a seat is no alternative for the party.
+/// has a seat comes last. Only the other members move there, and that member's second booking is cancelled.
 struct Rebooking {
     /// The other bookings on which the choice of a flight depends.
     struct Surroundings {
@@ -48,17 +48,19 @@ struct Rebooking {
         }
         var choices: [Int: Int] = [:]
         for party in TravelParties.of(passengers) {
-            let (people, groupIDs) = (party.flatMap(\.personKeys), Set(party.compactMap(\.groupID)))
+            let groupIDs = Set(party.compactMap(\.groupID))
+            let movers = onBoard.map { people in party.filter { people.isDisjoint(with: $0.personKeys) } }
             func keepsOrder(_ index: Int) -> Bool {
                 let leg = TripLeg(targets[index].stored)
                 return groupIDs.allSatisfy { id in
                     BrokenTrip(group: id, members: surroundings.groups[id] ?? [], replacing: flight, with: leg) == nil
                 }
             }
-            let possible = targets.indices.filter { party.count <= free[$0] && onBoard[$0].isDisjoint(with: people) }
-            guard let index = possible.first(where: keepsOrder) ?? possible.first else { continue }
-            free[index] -= party.count
-            for booking in party { choices[booking.number] = index }
+            let possible = targets.indices.filter { !movers[$0].isEmpty && movers[$0].count <= free[$0] }
+            let whole = possible.filter { movers[$0].count == party.count }
+            guard let index = whole.first(where: keepsOrder) ?? whole.first ?? possible.first else { continue }
+            free[index] -= movers[index].count
+            for booking in movers[index] { choices[booking.number] = index }
         }
         return choices
     }

@@ -81,6 +81,15 @@ struct RebookingRuleTests {
         }
     }
 
+    @Test("lets a party join a member who is on another flight, unless all fit on a further one")
+    func joiningAMember() {
+        let party = [adult("ana@x", group: "g"), child("ana@x", group: "g")]
+        var seated = party[0]
+        seated.details.flightID = "B"
+        #expect(moves(party, to: [flight("B", free: 1)], .init(seated: [seated])) == [[1]])
+        #expect(moves(party, to: [flight("B"), flight("C")], .init(seated: [seated])) == [[], [0, 1]])
+    }
+
     @Test("moves a child only with the bookings under its address, in any letter case")
     func families() {
         let travellers = [child("Ana@example.com"), adult("luis@example.com"), adult("ana@EXAMPLE.com")]
