@@ -48,7 +48,7 @@ struct Import: AsyncParsableCommand {
             import creates no duplicates.
 
             Limits: a text file of 2 GiB, a workbook of 512 MiB and 1,048,576 rows, a row of 64 KiB. A million rows \
-            take less than 100 MB of memory; with --groups, each member takes another 2 KB.
+            take less than 100 MB of memory; with --groups, each member takes another 3 KB.
 
             Examples:
               bookings import november.csv

@@ -43,7 +43,7 @@ struct ImportRows {
             row.isExclusive
             ? ImportHash(request.flightID, request.passengerName.normalForm, String(request.passengerAge)) : contents
         let earlier = passengers[key]
-        passengers[key] = (earlier?.line ?? UInt32(clamping: row.location.line), (earlier?.count ?? 0) + 1)
+        passengers.set((earlier?.line ?? UInt32(clamping: row.location.line), (earlier?.count ?? 0) + 1), for: key)
         row.identity.rank = Int(earlier?.count ?? 0)
         row.request.requestID =
             row.fileID.map { isCompanion ? row.companionID(of: $0.text) : $0.text } ?? row.identity.id
@@ -89,7 +89,7 @@ struct ImportRows {
     {
         let contents = UInt32(truncatingIfNeeded: contents.value)
         if let first = firstUses[key] { return (Int(first.line), first.contents == contents) }
-        firstUses[key] = (UInt32(clamping: location.line), contents)
+        firstUses.set((UInt32(clamping: location.line), contents), for: key)
         return nil
     }
 }

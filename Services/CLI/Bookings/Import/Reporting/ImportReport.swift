@@ -170,7 +170,7 @@ struct ImportReport: Sendable {
             file?.add(
                 row, status, reason, ImportAdvice.rejected(code, problems: booking.problems ?? []), isRejected: true)
         case .cancelled:
-            let reason = "\(booking.shown) has been cancelled"
+            let reason = "\(booking.shown) has been \(booking.reason == .exchanged ? "exchanged" : "cancelled")"
             refusals.add(row.location, reason)
             file?.add(row, status, reason, ImportAdvice.cancelled)
         }

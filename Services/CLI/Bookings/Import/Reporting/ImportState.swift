@@ -4,7 +4,7 @@ import CarameloContract
 /// The state of an import: it tracks the rows that await an outcome, and passes the others to ``ImportResults``.
 actor ImportState {
     /// The maximum number of rows that await an outcome.
-    static let window = 10_000
+    static let window = 5_000
     /// How long to wait for an outcome's event before querying it.
     private static let grace = Duration.milliseconds(500)
 
