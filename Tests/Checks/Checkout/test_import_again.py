@@ -140,3 +140,13 @@ def test_request_gives_a_second_seat_only_with_doubles(office):
     for request_id in office.booked():
         office.command("cancel", request_id, "--yes")
     office.command(*command)
+
+
+@pytest.mark.parametrize("command", [["change", "--flight"], ["trip", "move", "--to"], ["trip", "exchange", "--to"]], ids=" ".join)
+def test_move_gives_a_second_seat_only_with_doubles(office, command):
+    flights = [office.flight(name) for name in "AB"]
+    first, _ = office.imports([office.row("Cali", passenger_age=30, flight_id=flight) for flight in flights])
+    command = [*command, flights[1], first["request_id"], "--yes"]
+    done = run("bookings", *command, "--timeout", "300", env=office.installation.env)
+    assert done.returncode == 1 and "may already have a seat" in done.stderr
+    office.command(*command, "--doubles")

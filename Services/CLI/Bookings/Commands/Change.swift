@@ -29,6 +29,7 @@ struct Change: AsyncParsableCommand {
     var flight: String?
     @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
     var revision: Int?
+    @OptionGroup var secondSeats: SecondSeatCheck
     @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
@@ -36,8 +37,9 @@ struct Change: AsyncParsableCommand {
         let target = try await naming.resolve(booking, for: confirmation, broker)
         if let email { try confirmation.check(address: email, broker) }
         let id = target.id
+        let before = broker.json && flight == nil ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
+        if let flight, let before { try await secondSeats.check(moving: [before], to: flight, broker) }
         try await checkTrip(of: target)
-        let before = broker.json ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
         let change = Unvalidated<BookingChange>([
             "request_id": .text(id), "passenger_name": name.map(FieldValue.text), "email": email.map(FieldValue.text),
             "flight_id": flight.map(FieldValue.text), "revision": revision.map(FieldValue.number),

@@ -49,7 +49,7 @@ extension Request {
         if isSentAsTyped || flights.isEmpty, let typed { return (typed, []) }
         guard let itinerary = try await broker.itinerary(of: flightIDs) else {
             // A single leg with a typed destination needs no lookup. The broker queues it until the services are back.
-            if flightIDs.count == 1, doubles, let typed { return (typed, []) }
+            if flightIDs.count == 1, secondSeats.doubles, let typed { return (typed, []) }
             Output.error.line("bookings: the flights could not be looked up. Nothing was sent.")
             throw ExitCode(2)
         }
@@ -73,6 +73,15 @@ extension Request {
                 return shared.merging(own) { $1 }.compactMapValues(\.self)
             }
         }
+    }
+
+    /// - Parameter id: the id of the request or of the group.
+    func checkForSecondSeats(_ requests: [Fields], id: String) async throws {
+        let tickets = requests.compactMap { try? BookingRequest.read(JSON.encode($0)).valid }.map { Ticket($0) }
+        // An invalid request takes no seat, and makes its whole group fail.
+        guard tickets.count == requests.count else { return }
+        let ids = requests.count == 1 ? [id] : requests.indices.map { Broker.memberID(at: $0, of: id) }
+        try await secondSeats.check(selling: tickets, ids: ids, broker)
     }
 
     /// Refuses requests that the services would reject as invalid.

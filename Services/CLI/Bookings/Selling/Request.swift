@@ -73,10 +73,9 @@ struct Request: AsyncParsableCommand {
     var id: String?
     @Flag(name: .customLong("no-wait"), help: "Only publish the request; don't wait for its outcome.")
     var noWait = false
-    @Flag(help: "Book a passenger who seems to have a seat on the flight already.")
-    var doubles = false
     @Flag(help: "Only show the prices and their total.")
     var dryRun = false
+    @OptionGroup var secondSeats: SecondSeatCheck
     @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
@@ -101,7 +100,7 @@ struct Request: AsyncParsableCommand {
         let (legs, warnings) = try await legs()
         let typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }
-        if !dryRun { try await checkForSecondSeats(typed, id: requestID) }
+        if !dryRun, !flights.isEmpty { try await checkForSecondSeats(typed, id: requestID) }
         guard let requests = try await approve(typed, expecting: total, despite: warnings) else { return }
         if requests.count > 1 {
             return try await broker.requestGroup(requestID, requests, to: destinations.last, isWaiting: !noWait)

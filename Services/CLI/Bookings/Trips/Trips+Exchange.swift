@@ -30,6 +30,7 @@ extension Trips {
         var pet: Bool?
         @Option(help: ArgumentHelp("Exchange only if the new bookings cost this amount together.", valueName: "amount"))
         var expectedTotal: TypedAmount?
+        @OptionGroup var secondSeats: SecondSeatCheck
         @OptionGroup var options: TripOptions
 
         var broker: Broker { options.broker }
@@ -61,6 +62,9 @@ extension Trips {
                     }
                 }
                 try Self.check(plan, costs: expected)
+                if let target, !options.dryRun {
+                    try await secondSeats.check(moving: bookings, to: target.flightID, broker)
+                }
                 guard try options.approves(plan) else { return }
                 var exchange = TripExchange(of: bookings, for: requests, at: prices)
                 exchange.keepsFare = keepsFare

@@ -25,6 +25,7 @@ extension Trips {
 
         @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"), transform: singleValue())
         var to: String
+        @OptionGroup var secondSeats: SecondSeatCheck
         @OptionGroup var options: TripOptions
 
         func run() async throws {
@@ -44,6 +45,9 @@ extension Trips {
                     await trip.orderWarnings(moving: bookings, to: target, $0)
                 }
                 let requests = hasLostSeats ? try bookings.replacements(on: target, hasPet: nil) : []
+                if !options.dryRun {
+                    try await secondSeats.check(moving: bookings, to: target.flightID, options.broker)
+                }
                 guard try options.approves(plan) else { return }
                 if hasLostSeats {
                     var exchange = TripExchange(of: bookings, for: requests, at: bookings.map(\.outcome?.totalPrice))
