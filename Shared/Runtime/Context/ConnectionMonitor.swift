@@ -105,7 +105,8 @@ final class ConnectionMonitor: Sendable {
     }
 
     private func recordAlarm(_ reason: String?) {
-        health.report("\(name) blocked", reason.map { "the broker has an alarm: \($0)" })
+        // The metric is set first, so that it agrees with the readiness probe as soon as that reports the alarm.
         telemetry.blocked(name, reason != nil)
+        health.report("\(name) blocked", reason.map { "the broker has an alarm: \($0)" })
     }
 }
