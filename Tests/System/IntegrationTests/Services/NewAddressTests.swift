@@ -6,13 +6,18 @@ import Testing
 struct NewAddressTests {
     private let request = "request --id r1 --name Ana --age 30 --destination Cali"
 
-    @Test("that are undeliverable cause a warning in a request, and are refused in a change")
+    @Test("that are undeliverable are rejected in a request after a warning, and are refused in a change")
     func undeliverable() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let typo = "--email ana@example,com"
             let shown = try await system.onTerminal("\(request) \(typo)", typing: "n\n", status: 1)
             #expect(shown.contains("undeliverable") && shown.contains("Nothing was sent"), "\(shown)")
-            #expect(try await system.command("\(request) \(typo) --yes").contains("Warning"))
+            let rejected = try await system.command("\(request) \(typo) --yes --id r0", status: 1)
+            #expect(rejected.contains("Warning") && rejected.contains("is rejected"), "\(rejected)")
+            // An earlier release may have stored such an address.
+            try await system.command("\(request) --email ana@example.org")
+            _ = try await system.stored(
+                "UPDATE bookings SET email = 'ana@example,com' WHERE request_id = 'r1' RETURNING number")
             try await system.command("change r1 --name Anna \(typo) --yes")
             #expect(try await system.command("change r1 --email ana@example --yes").contains("incomplete"))
             #expect(try await !system.command("change r1 --email ana@example.com").contains("Warning"))
