@@ -34,13 +34,12 @@ extension Notifications {
             job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) {
                 await self.backlog.measure(broker)
             },
-            job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
             job("mail progress", every: .milliseconds(250)) { self.reportProgress(to: broker.health) },
             job("mail comparison", every: .seconds(10)) {
                 guard mailer.monitor.stall() != nil, await peers.count() != 1, let others = await peers.ask() else {
                     return
                 }
-                await mailer.monitor.compare(with: others.replies.compactMap(\.dependencies.first))
+                mailer.monitor.compare(with: others.replies.compactMap(\.dependencies.first))
             },
         ]
     }

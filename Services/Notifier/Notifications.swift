@@ -138,7 +138,7 @@ final class Notifications: Sendable {
         async throws -> Disposition?
     {
         let sequences = memory.withLock { mail.parts.map($0.calendarSequence) }
-        switch try await mailer.send(mail, of: delivery, sequences: sequences, at: intake.now) {
+        switch try await mailer.send(mail, of: delivery, sequences: sequences) {
         case .sent:
             memory.withLock { $0.recordSent(mail, for: event.id, sequences: sequences) }
             log(mail.parts, mail: mail.isUpdated ? "sent with the booking's current state" : "sent")

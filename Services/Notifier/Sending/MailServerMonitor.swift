@@ -15,22 +15,14 @@ final class MailServerMonitor: Sendable {
     }
 
     private let client: SMTPClient
-    private let sender: MailAddress
-    private let start = ContinuousClock.now
     private let lastState = Locked(State())
-    private let progress = Locked(MailProgress())
+    private let attempts = Locked(MailAttempts(now: .now))
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
     /// How long an observed state is reported without contacting the server again.
     private static let stateLifetime = Duration.seconds(10)
 
-    /// The number of failed attempts after which a mail is given up if the server refuses only its recipient.
-    private static let maxRefusals = 3
-
-    init(_ settings: MailSettings) {
-        client = settings.server
-        sender = settings.sender.address
-    }
+    init(_ client: SMTPClient) { self.client = client }
 
     /// Connects and logs in, unless a connection is already open.
     /// - Throws: ``DependencyUnavailable``.
@@ -48,62 +40,28 @@ final class MailServerMonitor: Sendable {
 
     var delay: Duration { client.unusualDelay }
 
-    /// Asks the server whether it accepts recipients, if all mails have failed for a while. Cancel this task only at
-    /// shutdown, because cancellation also interrupts the mails in flight.
-    func probeRecipients(now: ContinuousClock.Instant = .now) async {
-        guard progress.withLock({ $0.needsProbe(now: now) }) else { return }
-        if stall(now: now) != nil, let refusal = await client.lastRefusal,
-            await acceptsAny(of: [refusal.recipient]) == true
-        {
-            return progress.withLock { $0.recordRecovery() }
-        }
-        // Every domain must have a postmaster (RFC 5321, section 4.5.1).
-        let isAccepted = await acceptsAny(of: [sender, MailAddress("postmaster@" + sender.domain)].compactMap(\.self))
-        progress.withLock { $0.recordProbe(isAccepted: isAccepted, now: now) }
-    }
-
-    private func acceptsAny(of recipients: [MailAddress]) async -> Bool? {
-        await withTaskCancellationHandler {
-            await client.acceptsAny(of: recipients, from: sender)
-        } onCancel: {
-            client.endWithin(Mailer.shutdownTimeout)
-        }
-    }
-
-    /// Decides how long a replica whose mails all fail keeps its problem, although it gets no further mails.
-    ///
-    /// While no other replica sends mails either, the problem stays, so that the mails are not handed back and forth.
-    /// Otherwise the replica gets a trial, unless the probe shows that the server still refuses this client.
+    /// Gives a replica whose mails all fail a trial, if another replica has sent a mail since the failures began.
     /// - Parameter others: the mail servers of the other replicas.
-    func compare(with others: [ServiceHealth.Dependency], now: ContinuousClock.Instant = .now) async {
+    func compare(with others: [ServiceHealth.Dependency], now: ContinuousClock.Instant = .now) {
         guard let failing = usage(now: now).failingMilliseconds,
-            others.contains(where: { $0.usage?.isConfigured == true })
-        else {
-            return
-        }
-        let refusal = await client.lastRefusal
-        progress.withLock { progress in
-            if !others.contains(where: { $0.hasSucceeded(withinMilliseconds: failing) }) {
-                progress.prolong(isProbed: refusal != nil, now: now)
-            } else if refusal == nil || refusal?.isPolicy == false && !progress.refusesAllRecipients {
-                progress.beginTrialIfDue(now: now)
-            }
-        }
+            others.contains(where: { $0.hasSucceeded(withinMilliseconds: failing) })
+        else { return }
+        attempts.withLock { $0.recordSendingReplica(now: now) }
     }
 
     /// The results of this replica's mails, for a health query.
     func usage(now: ContinuousClock.Instant = .now) -> ServiceHealth.Usage {
         func age(_ time: ContinuousClock.Instant?) -> Int? { time.map { max(0, Int((now - $0) / .milliseconds(1))) } }
-        return progress.withLock { progress in
+        return attempts.withLock { attempts in
             var usage = ServiceHealth.Usage(isConfigured: true)
-            usage.lastSuccessMilliseconds = age(progress.lastSuccess)
-            if progress.problem(now: now) != nil { usage.failingMilliseconds = age(progress.problemStart) }
+            usage.lastSuccessMilliseconds = age(attempts.lastSuccess)
+            usage.failingMilliseconds = age(attempts.outage(now: now)?.start)
             return usage
         }
     }
 
     /// The reason why the server accepts no mails; `nil` unless all recent mails have failed.
-    func stall(now: ContinuousClock.Instant = .now) -> String? { progress.withLock { $0.problem(now: now) } }
+    func stall(now: ContinuousClock.Instant = .now) -> String? { attempts.withLock { $0.outage(now: now)?.reason } }
 
     /// The server's state, for a health query. The server is contacted if the last observation has expired.
     func state(now: ContinuousClock.Instant = .now) async -> State {
@@ -118,58 +76,39 @@ final class MailServerMonitor: Sendable {
         return lastState.withLock { State(problem: $0.problem, note: throttling ?? $0.note) }
     }
 
-    /// Sends a mail and records the result.
-    /// - Parameter retryAge: the time since the first attempt.
-    func send(_ mail: Mail, of delivery: Delivery, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
-        let start = ContinuousClock.now
-        let address = mail.to.address.description
-        progress.withLock { $0.beginAttempt(at: start) }
-        defer { progress.withLock { $0.endAttempt(begunAt: start) } }
+    /// Sends a mail and records the result. A refusal that is not final is returned as a deferral.
+    /// - Parameter waited: the time that the mail has spent in retry queues.
+    func send(_ mail: Mail, of delivery: Delivery, waited: Duration) async throws(SMTPUnavailable) -> SMTPResult {
+        let attempt = MailAttempts.Attempt(to: mail.to.address.description, waited: waited, now: .now)
+        attempts.withLock { $0.begin(attempt) }
+        let result: SMTPResult
         do {
-            let result = try await client.send(
+            result = try await client.send(
                 mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled,
-                allowedWait: delivery.allowedWait, hasFailedOften: delivery.attempts >= Self.maxRefusals)
-            record(result, address: address, firstAttempt: start - retryAge)
-            return result
+                allowedWait: delivery.allowedWait)
         } catch {
-            // A server may pass every check and still close the connection during each mail.
-            let reason = error.description.withMaskedAddresses
-            progress.withLock {
-                $0.recordFailure(
-                    of: address, .server, reason, firstAttempt: start, lifetime: MailProgress.outageLifetime)
-            }
+            attempts.withLock { $0.end(attempt, with: .failure(error), now: .now) }
             throw error
         }
+        attempts.withLock { $0.end(attempt, with: .success(result), now: .now) }
+        switch result {
+        case .sent: lastState.withLock { $0 = State() }
+        case .throttled:
+            throttled.increment()
+            lastState.withLock { $0 = State() }
+        case .refused where attempts.withLock({ $0.isRefusalFinal(of: attempt, afterRetries: delivery.attempts) }):
+            break
+        case .deferred(let reply), .refused(.recipient(let reply)), .refused(.content(let reply)):
+            lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
+            return .deferred(reply)
+        case .unanswered, .interrupted, .notSent, .withheld: break
+        }
+        return result
     }
 
     /// Records that the server is unavailable, and returns the error to throw.
     func unavailable(_ error: any Error) -> DependencyUnavailable {
         lastState.withLock { $0 = State(problem: "\(error)".withMaskedAddresses) }
         return DependencyUnavailable(Mailer.serverName, error)
-    }
-
-    private func record(_ result: SMTPResult, address: String, firstAttempt: ContinuousClock.Instant) {
-        func fail(_ scope: FailureScope, _ reply: String) {
-            let reason = reply.withMaskedAddresses
-            progress.withLock { $0.recordFailure(of: address, scope, reason, firstAttempt: firstAttempt) }
-        }
-        switch result {
-        case .sent:
-            lastState.withLock { $0 = State() }
-            progress.withLock { $0.recordSuccess() }
-        case .throttled(_, let affectsAll):
-            throttled.increment()
-            lastState.withLock { $0 = State() }
-            progress.withLock { $0.recordThrottling(of: address, affectsAll: affectsAll) }
-        case .deferred(let reply):
-            lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
-            // A new process does not know whether the server has accepted other mails since this mail's first attempt.
-            let scope = FailureScope(deferral: reply)
-            fail(scope == .unknown && firstAttempt < start ? .mailbox : scope, reply)
-        case .refused(.recipient(let reply)): fail(.mailbox, reply)
-        case .refused(.content(let reply)): fail(.unknown, reply)
-        case .unanswered(let reason): fail(.server, reason)
-        case .interrupted, .notSent, .withheld: break
-        }
     }
 }

@@ -33,7 +33,7 @@ final class Mailer: Sendable {
         self.settings = settings
         self.reports = reports
         self.retryQueues = retryQueues
-        monitor = MailServerMonitor(settings)
+        monitor = MailServerMonitor(settings.server)
         limit = MailLimit(settings.hourlyLimit)
     }
 
@@ -48,18 +48,13 @@ final class Mailer: Sendable {
     }
 
     /// Applies the hourly limit, and sends the mail if the limit allows it.
-    /// - Parameters:
-    ///   - sequences: the version of each part's calendar entry.
-    ///   - now: the database's time.
+    /// - Parameter sequences: the version of each part's calendar entry.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func send(_ notification: Notification, of delivery: Delivery, sequences: [Int], at now: Timestamp) async throws
-        -> Result
-    {
+    func send(_ notification: Notification, of delivery: Delivery, sequences: [Int]) async throws -> Result {
         guard let email = notification.email, let address = MailAddress(email) else {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
         }
-        let hasFailed = delivery.attempts > 0
         // An operator has asked for a replayed mail.
         let isLimited = notification.limitPolicy != .unlimited && !delivery.isReplay
         if isLimited, !limit.admit(email) { return beyondLimit(notification, delivery) }
@@ -67,8 +62,7 @@ final class Mailer: Sendable {
         defer { if !isSent, isLimited { limit.release(email) } }
         do {
             let mail = settings.mail(notification, to: address, sequences: sequences)
-            let age = max(0, now.milliseconds - notification.occurredAt.milliseconds)
-            let result = try await transmit(mail, of: delivery, retryAge: hasFailed ? .milliseconds(age) : .zero)
+            let result = try await transmit(mail, of: delivery)
             isSent = result == .sent
             return classify(result, of: notification, delivery)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
@@ -78,10 +72,10 @@ final class Mailer: Sendable {
         }
     }
 
-    private func transmit(_ mail: Mail, of delivery: Delivery, retryAge: Duration) async throws -> SMTPResult {
+    private func transmit(_ mail: Mail, of delivery: Delivery) async throws -> SMTPResult {
         let client = settings.server
         return try await withGracefulShutdownHandler {
-            try await monitor.send(mail, of: delivery, retryAge: retryAge)
+            try await monitor.send(mail, of: delivery, waited: retryQueues.timeWaited(by: delivery))
         } onGracefulShutdown: {
             client.endWithin(Self.shutdownTimeout)
         }

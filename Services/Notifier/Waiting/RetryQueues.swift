@@ -34,6 +34,13 @@ final class RetryQueues: Sendable {
         return .done([delivery.postponed(by: delay ?? delays[delays.count - 1])])
     }
 
+    /// The minimum time that a mail has spent in retry queues since its first failed attempt.
+    func timeWaited(by delivery: Delivery) -> Duration {
+        let first = schedule.delays.prefix(delivery.attempts).map(\.milliseconds)
+        let repeats = delivery.attempts - first.count
+        return .milliseconds(first.reduce(0, +)) + .milliseconds(first.last ?? 0) * repeats
+    }
+
     /// Reserves room for one mail in a retry queue.
     /// - Returns: false if the retry queue is full.
     private func reserve(_ key: Key, now: ContinuousClock.Instant) -> Bool {

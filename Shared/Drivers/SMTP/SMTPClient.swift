@@ -14,9 +14,6 @@ package actor SMTPClient {
     var availability = Availability()
     var throttledRecipients = ThrottledRecipients()
     var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
-    var recipients = RecipientHistory()
-    /// Nil unless the latest attempt has failed at RCPT.
-    package internal(set) var lastRefusal: RecipientRefusal?
     var isShortCheckRunning = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
@@ -43,11 +40,9 @@ package actor SMTPClient {
     ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
     ///   - allowedWait: how long a mail to a throttled recipient may be delayed. If it needs a longer delay, the result
     ///     is ``SMTPResult/withheld``.
-    ///   - hasFailedOften: whether a further refusal of only this recipient is final.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.
     package func send(
-        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero,
-        hasFailedOften: Bool = false
+        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
         let address = mail.to.address
         let isPaced = wasThrottled || throttledRecipients.contains(address)
@@ -55,8 +50,7 @@ package actor SMTPClient {
         let deadline = ContinuousClock.now + timeouts.queueWait
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
-                let reply = try await connection.sendAndCheckServer(mail)
-                let result = await review(reply, of: mail, on: connection, mayGiveUp: hasFailedOften)
+                let result = try await connection.sendAndCheckServer(mail)
                 if result != .interrupted { availability.recordSuccess() }
                 adaptPace(to: result, of: address, wasPaced: isPaced)
                 pool.endSending(connection, with: result)
@@ -90,7 +84,7 @@ package actor SMTPClient {
 
     /// Waits for a connection.
     /// - Returns: `nil` if no connection became free in time, or if the service is shutting down.
-    func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
+    private func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
         // Do not start a mail during shutdown, because an interrupted mail may be sent twice.
         if timeouts.isShuttingDown { return nil }
         if timeouts.silence.isSilent {

@@ -48,26 +48,6 @@ actor SMTPConnection {
         }
     }
 
-    /// The last command and its reply; `nil` while the connection is closed.
-    var dialogue: SMTPDialogue? { link?.dialogue }
-
-    /// Whether the server accepts any of these recipients. No mail is sent.
-    func acceptsAny(of recipients: [MailAddress], from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
-        for recipient in recipients where try accepts(recipient, from: sender) { return true }
-        return false
-    }
-
-    /// Whether the server gives the expected answer to each question. No mail is sent.
-    func confirms(_ questions: [RecipientHistory.Question], from sender: MailAddress) -> Bool {
-        questions.allSatisfy { (try? accepts($0.recipient, from: sender)) == $0.mustBeAccepted }
-    }
-
-    private func accepts(_ recipient: MailAddress, from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
-        try retryingIfStale { link throws(SMTPUnavailable) in
-            try link.accepts(recipient, from: sender, within: timeouts.shortCheck)
-        }
-    }
-
     /// Sends a mail, and checks the server if the mail gets no reply. If that check fails too, the failure is
     /// attributed to the server instead of the mail.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not specific to this mail.

@@ -62,48 +62,30 @@ import CarameloCCurl
     /// leaves them for its next queue run (`smtp_accept_queue_per_connection`).
     var isUsedUp: Bool { transfer.dialogue.isExim && mailCount >= 10 }
 
-    /// The last command and its reply.
-    var dialogue: SMTPDialogue { transfer.dialogue }
-
     /// Whether the server supports SMTPUTF8; `nil` before EHLO.
     var hasUTF8: Bool? { transfer.dialogue.hasUTF8 }
 
     /// Verifies that the server responds, after connecting and logging in if necessary.
     /// - Parameter sender: if given, the check starts a mail from and to this address, and then aborts it with RSET.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
-        // Some servers refuse a client only at RCPT. It does not matter whether this recipient exists.
-        if let sender { _ = try accepts(sender, from: sender, within: limit) } else { try run("NOOP", within: limit) }
-    }
-
-    /// Whether the server accepts a recipient. The mail transaction is started and then aborted with RSET.
-    func accepts(_ recipient: MailAddress, from sender: MailAddress, within limit: Duration?) throws(SMTPUnavailable)
-        -> Bool
-    {
+        guard let sender else { return try run("NOOP", within: limit) }
         try run("MAIL FROM:<\(sender)>", within: limit)
-        let isAccepted = try run("RCPT TO:<\(recipient)>", mayBeRefused: true, within: limit)
+        // Some servers refuse a client only at RCPT. It does not matter whether this recipient exists.
+        try run("RCPT TO:<\(sender)>", mayBeRefused: true, within: limit)
         try run("RSET", within: limit)
-        return isAccepted
     }
 
     /// Sends one SMTP command.
-    /// - Returns: whether the server has accepted the command.
-    @discardableResult
-    private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable)
-        -> Bool
-    {
+    private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable) {
         try set(CURLOPT_UPLOAD, 0)
         try set(CURLOPT_NOBODY, 1)
         // libcurl percent-decodes a custom command.
         try set(CURLOPT_CUSTOMREQUEST, command.replacing("%", with: "%25"))
         let code = perform([], within: limit)
-        guard code == CURLE_OK else {
-            // For most failures this call throws an error with a more precise description.
-            _ = try classify(code)
-            if mayBeRefused { return false }
-            throw SMTPUnavailable(describe(code))
-        }
-        // libcurl treats 553 as a success of a custom command.
-        return transfer.dialogue.code.map { $0 < 400 } ?? false
+        if code == CURLE_OK { return }
+        // For most failures this call throws an error with a more precise description.
+        _ = try classify(code)
+        if !mayBeRefused { throw SMTPUnavailable(describe(code)) }
     }
 
     /// Sends one mail.

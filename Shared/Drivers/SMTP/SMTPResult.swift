@@ -2,7 +2,8 @@
 package enum SMTPResult: Sendable, Equatable {
     /// The server has accepted the mail.
     case sent
-    /// The server has refused the mail permanently.
+    /// The server has refused the mail with a permanent code. Servers use the same codes when they block the sender, so
+    /// the caller must decide whether the refusal is final.
     case refused(SMTPRefusal)
     /// The server has deferred the mail, and may accept it within days. For example, the mailbox is full, a daily limit
     /// is reached, or the server objects to this client or sender. The text is the server's reply.
@@ -20,11 +21,11 @@ package enum SMTPResult: Sendable, Equatable {
     case interrupted
 }
 
-/// The reason for a permanent refusal.
+/// What the server has refused.
 package enum SMTPRefusal: Sendable, Equatable {
-    /// The recipient does not exist or accepts no mail from us. The text is the server's reply or a description.
+    /// The server refuses the recipient. The text is the server's reply or a description.
     case recipient(String)
-    /// The server refuses the mail's content. The text is the server's reply.
+    /// The server refuses the mail's size or format. The text is the server's reply.
     case content(String)
 }
 
@@ -55,10 +56,18 @@ extension SMTPDialogue {
     private static let loginCodes = [530, 534, 535, 538]
     private static let closingCode = 421
 
-    /// Whether the server has refused the recipient with a permanent code, for a reason other than a full mailbox.
-    var isRecipientRefused: Bool {
-        guard stage == .recipient, let code, code / 100 == 5 else { return false }
-        return code != 552 && RefusalCause.status(text)?.subject != 2
+    /// What a reply with a permanent code refuses; `nil` if the same mail may be accepted later.
+    private var refusal: SMTPRefusal? {
+        switch (stage, EnhancedStatus(of: text).map { ($0.subject, $0.detail) } ?? (0, 0)) {
+        case (_, (2, 3)), (_, (3, 4)), (.content, (6, 0...6)): .content(text)
+        // A full mailbox. RFC 5321 has the code 552 for it.
+        case (_, (2, 2)): nil
+        case (.recipient, _): code == 552 ? nil : .recipient(text)
+        // No such mailbox or domain, or an address that the server cannot transmit.
+        case (_, (1, 1...3)), (_, (1, 6)), (_, (1, 10)), (_, (6, 7)): .recipient(text)
+        // After the content, providers report the sender's limits and suspected spam.
+        default: nil
+        }
     }
 
     /// Classifies a mail's failure by the server's replies.
@@ -78,21 +87,16 @@ extension SMTPDialogue {
             return .throttled(text, affectsAll: !isMailSpecific)
         // The status subjects 1, 2 and 7 (RFC 3463) concern one address, mailbox or policy. Such a reply defers only
         // this mail, even if the server also closes the connection with 421.
-        case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .deferred(text)
+        case 4 where isMailSpecific && [1, 2, 7].contains(EnhancedStatus(of: text)?.subject): return .deferred(text)
         // MAIL announces the size of the mail.
-        case 5 where stage == .sender && RefusalCause(text, at: stage) == .content: return .refused(.content(text))
+        case 5 where stage == .sender && refusal == .content(text): return .refused(.content(text))
         // These replies are not specific to this mail.
         case 4...5 where code == Self.closingCode || Self.loginCodes.contains(code) || !isMailSpecific:
-            var refusal = SMTPUnavailable("\(text) (\(stageDescription))", isPrompt: true)
-            refusal.isLoginRefusal = stage == .login
-            throw refusal
+            var error = SMTPUnavailable("\(text) (\(stageDescription))", isPrompt: true)
+            error.isLoginRefusal = stage == .login
+            throw error
         case 4: return .deferred(text)
-        case 5:
-            return switch RefusalCause(text, at: stage) {
-            case .recipient: .refused(.recipient(text))
-            case .content: .refused(.content(text))
-            case .transient: .deferred(text)
-            }
+        case 5: return refusal.map(SMTPResult.refused) ?? .deferred(text)
         case 2 where stage == .content: return .sent
         default: throw SMTPUnavailable("\(failure) (\(stageDescription))", isPrompt: !isTimeout)
         }

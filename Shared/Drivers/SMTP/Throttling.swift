@@ -15,10 +15,10 @@ enum Throttling {
     /// Whether a reply asks the client to slow down.
     /// - Parameter text: a 4xx reply to MAIL, RCPT, DATA or the mail's content.
     static func isRequested(code: Int, text: String) -> Bool {
-        let words = RefusalCause.words(text)
-        if FailureScope(deferral: text) == .mailbox || otherLimitPhrases.contains(where: { words.contains($0) }) {
-            return false
-        }
+        // An e-mail address could match any phrase by accident.
+        let words = text.lowercased().split(separator: " ").filter { !$0.contains("@") }.joined(separator: " ")
+        if EnhancedStatus(of: text)?.namesRecipient == true { return false }
+        if otherLimitPhrases.contains(where: { words.contains($0) }) { return false }
         return code == exchangeCode || clientLimitPhrases.contains { words.contains($0) }
     }
 }

@@ -67,8 +67,10 @@ def test_calendar_version_ignores_the_clock_of_notifier(installation, shop, mail
 def test_mistyped_address_is_given_up(installation, shop, mailboxes):
     mailboxes.refusals["typo@example.com"] = UNCLEAR_REFUSAL
     start_notifier(installation, mailboxes)
-    book(shop, mailboxes, "ana")
     shop.ask("booking.request", request("typo"))
+    eventually(lambda: mailboxes.refused >= 4, "both mails are retried")
+    for name in "ana", "eva":
+        book(shop, mailboxes, name)
     eventually(lambda: "recipient_refused" in str(shop.ask("query.history", {"request_id": "typo"})), "the clerk sees the refusal")
 
 
@@ -77,8 +79,8 @@ def test_blocked_sender_loses_no_mail(installation, shop, mailboxes):
     book(shop, mailboxes, "ana")
     mailboxes.refusals["*"] = UNCLEAR_REFUSAL
     shop.ask("booking.request", request("eva"))
-    # Both mails have been tried four times, the last time with a comparison.
-    eventually(lambda: mailboxes.refused >= 10, "the mails are retried")
+    # The fourth attempt of each of the two mails is the first that could be final.
+    eventually(lambda: mailboxes.refused >= 8, "the mails are retried")
     mailboxes.refusals.clear()
     book(shop, mailboxes, "eva")
 

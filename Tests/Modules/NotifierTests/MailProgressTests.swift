@@ -14,7 +14,6 @@ struct MailProgressTests {
             _ = try await replica.disposition(on: delivery(confirmed(name, email: name + "@example.com")))
         }
         let monitor = try #require(replica.mailer?.monitor)
-        await monitor.probeRecipients(now: .now + .seconds(25))
         return await monitor.state(now: .now + .seconds(25)).problem
     }
 
@@ -24,7 +23,8 @@ struct MailProgressTests {
     func refusals(reply: String) async throws {
         let server = try MailServer(#"{"refuses": "\#(reply)"}"#)
         defer { server.stop() }
-        #expect(try await problem(after: ["ana"], notifications(server))?.contains(reply) == true)
+        let names = (1...10).map { "passenger\($0)" }
+        #expect(try await problem(after: names, notifications(server))?.contains(reply) == true)
     }
 
     @Test(
@@ -53,23 +53,12 @@ struct MailProgressTests {
 
     @Test("ignores a failed retry if a later mail has succeeded, and brief or expired failures")
     func timing() {
-        let start = ContinuousClock.now
-        var progress = MailProgress()
-        progress.recordSuccess(now: start)
-        progress.recordFailure(of: "a", .server, "451", firstAttempt: start - .seconds(5), now: start)
-        #expect(progress.problem(now: start + .seconds(25)) == nil)
-        progress.recordFailure(of: "b", .server, "451", firstAttempt: start, now: start)
-        #expect([5, 25, 700].map { progress.problem(now: start + .seconds($0)) != nil } == [false, true, false])
-    }
-
-    @Test("stays bad from a lost connection through a slow retry")
-    func outage() {
-        let start = ContinuousClock.now
-        var progress = MailProgress()
-        progress.recordFailure(
-            of: "a", .server, "421", firstAttempt: start, lifetime: MailProgress.outageLifetime, now: start)
-        progress.beginAttempt(at: start + .seconds(6))
-        #expect((20...90).allSatisfy { progress.problem(now: start + .seconds($0)) != nil })
+        let replica = SimulatedReplica()
+        replica.attempt("a", .sent, at: 10)
+        replica.attempt("b", .deferred("451 later"), at: 10, waited: 5)
+        #expect(!replica.isFailing(at: 35))
+        replica.attempt("c", .deferred("451 later"), at: 40)
+        #expect([45, 65, 740].map { replica.isFailing(at: $0) } == [false, true, false])
     }
 
     /// A replica whose mails to three recipients have been refused 25 s before the returned time.
@@ -79,7 +68,6 @@ struct MailProgressTests {
             _ = try await replica.disposition(on: delivery(confirmed(name, email: name + "@example.org")))
         }
         let (monitor, now) = (try #require(replica.mailer?.monitor), ContinuousClock.now + .seconds(25))
-        await monitor.probeRecipients(now: now)
         try #require(monitor.usage(now: now).failingMilliseconds != nil)
         return (monitor, now)
     }
@@ -91,51 +79,26 @@ struct MailProgressTests {
         return [server]
     }
 
-    @Test("stays bad without mails while the relay denies access, and recovers without a mail")
-    func deniedRelay() async throws {
-        let server = try MailServer(#"{"refuses": "554 5.7.1 Relay access denied", "own_domains": ["example.com"]}"#)
-        defer { server.stop() }
-        let (monitor, start) = try await refusedReplica(server)
-        for second in stride(from: 10, through: 2_000, by: 10) {
-            await monitor.compare(with: otherReplica(isSending: second < 300), now: start + .seconds(second))
-            try #require(monitor.stall(now: start + .seconds(second)) != nil, "after \(second) s")
-        }
-        try server.set(#"{"refuses": null}"#)
-        await monitor.probeRecipients(now: start + .seconds(2_001))
-        #expect(monitor.stall(now: start + .seconds(2_001)) == nil)
-        #expect(try server.report().mails.isEmpty)
-    }
-
-    @Test("gets a trial after refused contents only if another replica sends", arguments: [false, true])
-    func refusedContent(isOtherSending: Bool) async throws {
+    @Test("gets a trial only if another replica sends", arguments: [false, true])
+    func trial(isOtherSending: Bool) async throws {
         let server = try MailServer(#"{"refuses_content": "554 5.7.1 Sending is suspended"}"#)
         defer { server.stop() }
         let (monitor, start) = try await refusedReplica(server)
-        await monitor.compare(with: otherReplica(isSending: isOtherSending), now: start + .seconds(60))
+        monitor.compare(with: otherReplica(isSending: isOtherSending), now: start + .seconds(60))
         #expect((monitor.stall(now: start + .seconds(60)) == nil) == isOtherSending)
     }
 
     @Test("is bad again at the first failure of a trial, and the next trial comes later")
     func failedTrial() {
-        let start = ContinuousClock.now
-        var progress = MailProgress()
+        let replica = SimulatedReplica()
         func isOnTrial(at second: Int) -> Bool {
-            progress.beginTrialIfDue(now: start + .seconds(second))
-            return progress.problem(now: start + .seconds(second)) == nil
+            _ = replica.isFailing(at: second)
+            replica.attempts.recordSendingReplica(now: replica.time(second))
+            return !replica.isFailing(at: second)
         }
-        progress.recordFailure(of: "a", .server, "451", firstAttempt: start, now: start)
+        replica.attempt("a", .deferred("451 later"), at: 0)
         #expect([44, 45].map(isOnTrial) == [false, true])
-        progress.recordFailure(of: "b", .server, "451", firstAttempt: start + .seconds(50), now: start + .seconds(50))
+        replica.attempt("b", .deferred("451 later"), at: 50)
         #expect([50, 139, 140].map(isOnTrial) == [false, false, true])
-    }
-
-    @Test("recovers without a mail when recipients are accepted again")
-    func recovery() {
-        var progress = MailProgress()
-        progress.recordFailure(of: "a", .mailbox, "550", firstAttempt: .now - .seconds(25))
-        for isAccepted in [false, nil, true] {
-            progress.recordProbe(isAccepted: isAccepted)
-            #expect((progress.problem() == nil) == (isAccepted == true))
-        }
     }
 }

@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import CarameloMailServer
 import CarameloRuntime
@@ -54,11 +55,28 @@ struct NotificationTests {
         let dispositions = try await notifications(server).handle(batch)
         #expect(
             dispositions.map(summary) == [
-                "done", "recipient_refused", "for days", "recipient_refused", "recipient_refused", "done",
-                "mail_refused",
+                "done", "for days", "for days", "recipient_refused", "for days", "done", "for days",
                 "done", "not_json_object", "unexpected_fields",
             ])
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "b@example.com"])
+    }
+
+    @Test(
+        "A refused mail becomes a dead letter after its retries, if other mails are accepted",
+        arguments: [("refused", "recipient_refused"), ("josé", "recipient_refused"), ("unwanted", "mail_refused")])
+    func finalRefusal(name: String, reason: String) async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        let intake = IntakeInMemory()
+        let notifications = try notifications(server, intake: intake)
+        var message = AMQPMessage(body: JSON.encode(confirmed(email: name + "@example.com")))
+        message.headers[FailureHeader.attempts] = .int(3)
+        let retry = OutgoingMessage(to: "", routingKey: QueueName.notifications, message: message).delivered
+        #expect(summary(try await notifications.disposition(on: retry)) == "for days")
+        _ = try await notifications.handle(["a", "b"].map { delivery(confirmed($0, email: $0 + "@example.com")) })
+        #expect(summary(try await notifications.disposition(on: retry)) == reason)
+        await notifications.finish()
+        #expect(intake.snapshot.reports.flatMap(\.mails).last?.reason == reason)
     }
 
     @Test("Mails that were sent before the server failed are not sent again")

@@ -1,6 +1,7 @@
 import CarameloAMQP
 import CarameloContract
 import CarameloMailServer
+import CarameloSMTP
 import Testing
 
 @testable import CarameloNotifier
@@ -48,15 +49,12 @@ struct ThrottledMailTests {
         "are a health problem only if all mails are refused for two minutes",
         arguments: [(true, 1, true), (false, 10, true), (false, 9, false)])
     func health(affectsAll: Bool, addresses: Int, isProblem: Bool) {
-        let start = ContinuousClock.now
-        var progress = MailProgress()
+        let replica = SimulatedReplica()
         for second in 0...130 {
-            let now = start + .seconds(second)
-            progress.recordThrottling(of: "\(second % addresses)", affectsAll: affectsAll, now: now)
-            #expect((progress.problem(now: now) != nil) == (isProblem && second >= 120))
+            replica.attempt("\(second % addresses)", .throttled("454 Throttling", affectsAll: affectsAll), at: second)
+            #expect(replica.isFailing(at: second) == (isProblem && second >= 120))
         }
-        #expect(progress.problem(now: start + .seconds(200)) == nil)
-        progress.recordSuccess(now: start + .seconds(131))
-        #expect(progress.problem(now: start + .seconds(131)) == nil)
+        replica.attempt("a", .sent, at: 131)
+        #expect(!replica.isFailing(at: 131))
     }
 }

@@ -17,42 +17,22 @@ struct RefusalTests {
     }
 
     @Test(
-        "at RCPT are permanent if they concern the recipient",
+        "at RCPT with a permanent code are left to the caller, whatever their wording",
         arguments: [
-            "550 5.1.1 <a@b>: Recipient address rejected: User unknown in local recipient table",
             "550 5.1.1 <a@b>: Recipient address rejected: User unknown in relay recipient table",
-            "550 5.1.1 <jspfeiffer@example.com>... User unknown", "550 <sender@example.com> Unknown user",
-            "550 5.1.1 No such user; see your account's address book",
-            "504 5.5.2 <a@b>: Recipient address rejected: need fully-qualified address",
-            "550 5.4.1 Recipient address rejected: Access denied. [AM6EUR05FT031.eop-eur05.prod]",
-            "501 5.1.3 Bad recipient address syntax", "550 5.1.10 RESOLVER.ADR.RecipientNotFound; not found",
-            "550 5.2.1 The email account that you tried to reach is disabled", "550 Unrouteable address",
-            "556 5.1.10 Recipient address has null MX",
+            "501 5.1.3 Bad recipient address syntax", "556 5.1.10 Recipient address has null MX",
+            "550 Unrouteable address", "554 5.7.1 <a@b>: Relay access denied", "550 5.1.2 Relay not allowed.",
+            "550 5.4.5 Daily user sending limit exceeded", "550 Konto gesperrt",
         ])
     func recipient(_ reply: String) throws {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .refused(.recipient(reply)))
     }
 
     @Test(
-        "at RCPT defer the mail if they concern the client, the sender or a limit",
+        "at RCPT defer the mail if they are temporary, or if the mailbox is full",
         arguments: [
-            "504 5.5.2 <notifier-7d9f>: Helo command rejected: need fully-qualified hostname",
-            "504 <notifier>: Helo command rejected: need fully-qualified hostname",
-            "554 5.7.1 <unknown[192.0.2.1]>: Client host rejected: Access denied",
-            "550 5.7.25 Client host rejected: cannot find your hostname, [192.0.2.1]",
-            "450 4.7.25 Client host rejected: cannot find your hostname, [192.0.2.1]",
-            "554 5.7.1 Service unavailable; Client host [192.0.2.1] blocked using zen.example.org",
-            "550 5.1.8 <x@y>: Sender address rejected: Domain not found",
-            "550 5.1.0 <x@y>: Sender address rejected: User unknown in virtual mailbox table",
-            "554 5.7.1 <a@b>: Recipient address rejected: Access denied",
-            "552 5.2.2 <a@b>: Recipient address rejected: Mailbox full", "550 SPF: 192.0.2.1 may not send for x",
-            "554 5.7.1 <a@b>: Relay access denied", "550 relay not permitted", "550 5.7.1 Relaying denied",
-            "550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain", "550 Sender verify failed",
-            "552 5.2.2 The email account that you tried to reach is over quota", "452 4.2.2 Mailbox full",
-            "550 5.4.5 Daily user sending limit exceeded", "503 bad sequence of commands", "521 no mail here",
-            "553 sorry, that domain isn't allowed", "550 5.4.6 Unusual sending activity detected", "550 Konto gesperrt",
-            "554 <a@b>: Recipient address rejected: Relay access denied",
-            "550 <a@b>: Recipient address rejected: Rate limit reached",
+            "450 4.7.25 Client host rejected: cannot find your hostname, [192.0.2.1]", "452 4.2.2 Mailbox full",
+            "552 5.2.2 <a@b>: Recipient address rejected: Mailbox full", "550 5.2.2 Over quota", "552 Over quota",
         ])
     func later(_ reply: String) throws {
         #expect(try classify(reply, after: "RCPT TO:<a@b>") == .deferred(reply))
@@ -108,7 +88,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "of an unqualified client name defer the mail, and a qualified name is accepted",
+        "of an unqualified client name are reported, and a qualified name is accepted",
         .enabled(if: canUseServer, serverIsMissing))
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)
@@ -119,8 +99,8 @@ struct RefusalTests {
                 #expect(result == .sent)
                 #expect(try server.report().mails.last?.clientName == name)
             } else {
-                #expect(
-                    result == .deferred("504 5.5.2 <notifier>: Helo command rejected: need fully-qualified hostname"))
+                let reply = "504 5.5.2 <notifier>: Helo command rejected: need fully-qualified hostname"
+                #expect(result == .refused(.recipient(reply)))
             }
         }
     }

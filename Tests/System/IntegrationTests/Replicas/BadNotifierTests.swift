@@ -64,7 +64,7 @@ struct BadNotifierTests {
             try await sell(system, until: "health names the replica") { try await problems(system) == ["not_ready"] }
 
             try busy.set(Self.repair)
-            try await eventually("the replica recovers without a mail") { try await problems(system).isEmpty }
+            try await sell(system, until: "the replica is on trial") { try await problems(system).isEmpty }
             try idle.set(Self.denial)
             try await sell(system, until: "the repaired replica sends") { try !busy.report().mails.isEmpty }
         }

@@ -46,6 +46,27 @@ struct MailTests {
         }
     }
 
+    @Test("are sent once if their event arrives twice")
+    func duplicateEvent() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        try await TestSystem.with(["notifier"], environment: environment(server)) { system in
+            var raw = try RawChannel(system.amqpURL)
+            let part = Bundle.Part(
+                messageID: nil, correlationID: nil, traceparent: nil, tracestate: nil,
+                body: outcome("a", to: "a@example.com"))
+            let event = try #require(Bundle.encode([part]).first)
+            try raw.publish(event, to: "event_bundles", key: "bundled.booking.rejected")
+            try await eventually("the mail arrives") { try server.report().mails.count == 1 }
+            try raw.publish(event, to: "event_bundles", key: "bundled.booking.rejected")
+            let notifier = system.replicas(of: "notifier")[0]
+            try await eventually("the copy is handled") {
+                try notifier.logged.contains("it is a duplicate") || server.report().mails.count > 1
+            }
+            #expect(try server.report().mails.count == 1)
+        }
+    }
+
     @Test("that are queued are not sent to a person who has since been erased")
     func erasedRecipient() async throws {
         let server = try MailServer()
