@@ -6,11 +6,6 @@ import Logging
 
 /// The command-line options with which booking-intake performs one maintenance task and exits.
 struct Maintenance: ParsableArguments {
-    @Flag(
-        help: "Publish the commands in the inbox to their queues, and exit. Use it before a rollback to 0.3 or earlier."
-    )
-    var returnCommands = false
-
     @Option(
         help: ArgumentHelp(
             "Publish all outcomes, changes and cancellations since this time again, and exit. Use it after the broker has "
@@ -29,14 +24,13 @@ struct Maintenance: ParsableArguments {
                 + "stop working. Use it after restoring, moving or upgrading the database."))
     var adoptDatabase = false
 
-    private var taskCount: Int { [returnCommands, publishSince != nil, lostSince != nil, adoptDatabase].count { $0 } }
+    private var taskCount: Int { [publishSince != nil, lostSince != nil, adoptDatabase].count { $0 } }
 
     var isRequested: Bool { taskCount > 0 }
 
     func validate() throws {
         if taskCount > 1 {
-            throw ValidationError(
-                "Give only one of --return-commands, --publish-since, --lost-since and --adopt-database.")
+            throw ValidationError("Give only one of --publish-since, --lost-since and --adopt-database.")
         }
         // A mistyped year would skip so many booking numbers that all future numbers would be longer.
         if let lostSince, lostSince < Timestamp.now.advanced(bySeconds: -5 * 365 * 86_400) {
@@ -51,14 +45,6 @@ struct Maintenance: ParsableArguments {
                 handlers, migrates: false, done: "the database was adopted", failed: "the database was not adopted"
             ) { _ in
                 ["database": "\(handlers.database.address)", "former": "\(try await admission.adopt() ?? "none")"]
-            }
-        }
-        if returnCommands {
-            return Self.plan(
-                handlers, done: "the commands were returned to their queues",
-                failed: "some commands were not returned to their queues"
-            ) {
-                ["commands": "\(try await InboxReturn(inbox: handlers.inbox).run($0))"]
             }
         }
         if let publishSince {

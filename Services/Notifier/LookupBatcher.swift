@@ -51,13 +51,13 @@ final class LookupBatcher: Sendable {
         query.batch = lookups
         switch await queries.ask(BookingQuery.routingKey, query, as: BookingLookupResults.self) {
         case .success(let reply):
-            guard let results = reply.results, 1...lookups.count ~= results.count else { break }
+            guard 1...lookups.count ~= reply.results.count else { break }
             if let time = reply.at { clock.record(time) }
-            return results.map { $0.booking.map(Lookup.found) ?? .lost }
+            return reply.results.map { $0.booking.map(Lookup.found) ?? .lost }
         case .failure(.rejected): break
         case .failure(let failure): return lookups.map { _ in result(of: failure) }
         }
-        // The reply is from release 1.0, or one of the lookups is invalid.
+        // One invalid lookup must not fail the others.
         let singles = lookups.map { lookup in Task { await ask(lookup) } }
         var results: [Lookup] = []
         for single in singles { results.append(await single.value) }

@@ -69,12 +69,8 @@ final class FactFinder: Sendable {
         for place in price.places {
             var query = FlightsQuery(destination: place, days: today...Period.end)
             query.origin = price.origin
-            switch await ask(ServiceQuery.flights(query)) {
-            case .success(let fact): bases[place] = FareBasis(price, fact.value(FlightList.self))
-            // With the broker permissions of release 0.3, the assistant may query prices, but not flights.
-            case .failure(.refused): bases[place] = .standard
-            case .failure(let error): throw error
-            }
+            let fact = try await ask(ServiceQuery.flights(query)).get()
+            bases[place] = FareBasis(price, fact.value(FlightList.self))
         }
         return bases
     }

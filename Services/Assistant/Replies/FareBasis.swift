@@ -18,11 +18,7 @@ enum FareBasis: Sendable, Equatable {
             self = .standard
             return
         }
-        // booking-intake 0.4 ignores the origin in a query.
-        let flights = list.flights.filter { flight in
-            flight.status != .cancelled && flight.status != .departed
-                && (price.origin == nil || flight.origin == price.origin)
-        }
+        let flights = list.flights.filter { $0.status != .cancelled && $0.status != .departed }
         let dependsOnFlight = price.origin != nil || flights.contains { $0.hasOwnFare || $0.petTax != nil }
         if dependsOnFlight, let next = flights.first(where: { $0.canSell(seats: price.travellers) }) {
             self = .flight(next)

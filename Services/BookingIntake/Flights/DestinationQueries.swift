@@ -18,9 +18,7 @@ struct DestinationQueries: Sendable {
     }
 
     private func list(_ query: Received<DestinationsQuery>) async throws -> Disposition {
-        // The verifier of releases up to 1.0 looks for its own destinations in this list, and lacks `include_tests`.
-        let isFromVerifier = query.delivery.message.appID == "caramelo-chaos-questions"
-        let includesTests = query.message.includesTests ?? isFromVerifier
+        let includesTests = query.message.includesTests == true
         var list =
             if let after = query.message.after {
                 try await destinationPage(after: after, includesTests: includesTests)

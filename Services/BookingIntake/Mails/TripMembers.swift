@@ -13,7 +13,7 @@ struct TripMembers: Sendable {
 
     /// The bookings of a trip that share this booking's address, ordered by number like their events.
     /// - Parameter time: selects the booking's latest event up to this time. Nil selects the confirmations, and omits
-    ///   the other bookings, as notifier 0.5 expects.
+    ///   the other bookings.
     /// - Returns: nil if no other booking of the trip has that address.
     func list(of booking: StoredBooking, at time: Timestamp?) async throws -> [TripMember]? {
         guard let address = booking.email?.lowercased(),

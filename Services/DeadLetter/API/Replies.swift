@@ -59,7 +59,7 @@ struct LetterAction: Codable, Sendable {
     /// The id that `undo` takes.
     let action: String
     let letters: Int
-    /// True for a purge. The commands of 0.4 and 0.5 require this field.
+    /// True for a purge.
     var purged: Bool?
 }
 
@@ -75,7 +75,7 @@ struct BulkEditResult: Codable, Sendable {
         var isInvalid: Bool?
 
         /// Whether `anyway` would save some of these letters.
-        var needsAnyway: Bool { isInvalid ?? reason.hasPrefix(ReleasedText.invalidEdit) }
+        var needsAnyway: Bool { isInvalid == true }
 
         private enum CodingKeys: String, CodingKey {
             case reason = "why"
@@ -156,7 +156,7 @@ struct LetterGroup: Codable, Sendable {
     /// The text that the errors have in common, with `#` in place of the numbers, ids and addresses that vary.
     let signature: String
     /// The beginning of the error of the latest letter.
-    var detail: String?
+    var detail = ""
     /// The queues that the letters came from.
     var queues: [String] = []
     var letters = 0
@@ -169,9 +169,6 @@ struct LetterGroup: Codable, Sendable {
     var trend = [Int](repeating: 0, count: 24)
     /// The id of one of these letters.
     let example: String
-
-    /// The error to display. Releases up to 1.0 reply without ``detail``.
-    var error: String { detail ?? signature }
 }
 
 /// The reply to `summary`: the selected letters, grouped by the kind of error.

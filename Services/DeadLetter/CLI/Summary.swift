@@ -39,7 +39,7 @@ struct Summary: AsyncParsableCommand {
                 .init(group.id, .bold), .init(NumberFormat.count(group.letters)),
                 .init(NumberFormat.count(group.unresolved), group.unresolved > 0 ? .red : nil),
                 .init(Self.sparkline(group.trend), .cyan), .init((group.service ?? "-").cut(to: 20)),
-                .init(group.reason.cut(to: 24), .red), .init(group.error.cut(to: 60)),
+                .init(group.reason.cut(to: 24), .red), .init(group.detail.cut(to: 60)),
                 .init(group.first.short), .init(group.last.short),
             ])
         }

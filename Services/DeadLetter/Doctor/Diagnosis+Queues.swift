@@ -138,11 +138,10 @@ extension Topology {
     func use(of name: String) -> Use {
         let arguments = queues.first { $0.name == name }?.arguments ?? [:]
         if name.hasPrefix("retry.") { return .timer }
-        // The assistant is optional, and services without a server consume health queries only since 0.6.
+        // The assistant is optional.
         let isOptional =
             arguments["x-queue-type"] == .text("stream") || name.hasSuffix(QueueName.quarantine(of: ""))
-            || name == QueueName.questions
-            || HealthReporter.allCases.contains { !$0.hasServer && name == QueueName.health(of: $0) }
+            || name == QueueName.questions || name == QueueName.health(of: .assistant)
         return isOptional ? .optionalConsumer : .consumer
     }
 

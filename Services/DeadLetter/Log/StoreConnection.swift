@@ -155,7 +155,7 @@ final class StoreConnection {
     /// neither format reads as a record.
     func end(of stream: String) throws -> Int {
         var marker = AMQPMessage(body: Array(MessageID.random().utf8))
-        // Release 0.1 would read a message without this header as a letter.
+        // In format 1, a message without this header is a letter.
         marker.headers[LogRecord.kindHeader] = .text("end")
         try subscribe(stream, from: .text("next"))
         try send([marker], to: stream)

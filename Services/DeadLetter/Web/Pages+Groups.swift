@@ -57,7 +57,7 @@ extension Pages {
                 if isAll { tag("span") { "\(NumberFormat.count(group.unresolved)) unresolved" } }
             }
             tag("div", ["class": "what"]) {
-                tag("h2") { link(group.error.isEmpty ? group.reason : group.error, shown.link("/letters")) }
+                tag("h2") { link(group.detail.isEmpty ? group.reason : group.detail, shown.link("/letters")) }
                 tag("p", ["class": "quiet"]) {
                     tag("span", ["class": "reason"]) { group.reason }
                     tag("span") { group.service ?? "not a Caramelo service" }

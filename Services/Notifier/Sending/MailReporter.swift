@@ -31,8 +31,7 @@ final class MailReporter: Sendable {
                 bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: part.id,
                 mail: Self.subject(of: part), at: intake.now, reason: reason)
         }
-        // The first member is reported last, because in release 1.0 the other members' events wait for its report.
-        let messages = stride(from: 0, to: reports.count, by: MailReports.maxCount).reversed().map {
+        let messages = stride(from: 0, to: reports.count, by: MailReports.maxCount).map {
             Array(reports[$0...].prefix(MailReports.maxCount))
         }
         waiting.withLock { if $0.count < Self.capacity { $0 += messages } }

@@ -19,8 +19,7 @@ struct FollowUp: Codable, Sendable, Equatable {
     let booking: BookingOutcome
     /// The outdated values that the mail has shown.
     var before = BookingChanged.Before()
-    /// The bookings as the mail has shown them, if they have not been checked yet. Release 1.1 ignores this member, and
-    /// sends the current state in any case.
+    /// The bookings as the mail has shown them, if they have not been checked yet.
     var unchecked: [BookingOutcome]?
 
     private enum CodingKeys: String, CodingKey {

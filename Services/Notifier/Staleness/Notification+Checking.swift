@@ -28,11 +28,6 @@ extension Notification {
         if current.flightID == booking.flightID {
             checked.booking.departsAt = booking.departsAt ?? current.departsAt
             current.departsAt = current.departsAt ?? booking.departsAt
-            // booking-intake 0.5 replies without time zones.
-            if current.origin == booking.origin {
-                current.originTimeZone = current.originTimeZone ?? booking.originTimeZone
-            }
-            current.destinationTimeZone = current.destinationTimeZone ?? booking.destinationTimeZone
             // These fields can change without an event, and most events have no time zones.
             checked.booking.origin = current.origin
             checked.booking.arrivesAt = current.arrivesAt

@@ -34,12 +34,8 @@ struct PassengerTable {
         passengers = named.sorted { $0.name < $1.name }.map(\.passenger)
     }
 
-    /// The total that the confirmed passengers have paid, including taxes. Nil if no passenger has a price, as in the
-    /// replies of release 0.5.
-    var revenue: Int? {
-        let prices = passengers.compactMap(\.totalPrice)
-        return prices.isEmpty && !passengers.isEmpty ? nil : prices.checkedSum
-    }
+    /// The total that the confirmed passengers have paid, including taxes. Nil if the sum overflows.
+    var revenue: Int? { passengers.compactMap(\.totalPrice).checkedSum }
 
     var html: HTML {
         let groups = Dictionary(grouping: passengers.compactMap(\.groupID)) { $0 }.mapValues(\.count)

@@ -79,15 +79,10 @@ end
 
 -- No rebuild can succeed while another installation counts its events too. Afterwards, none of the data can be trusted.
 if get('shared_at') then
-    local why = 'another installation has used this Redis database'
-    if not is_first_delivery or age(field('shared_at')) < observation_period then
-        -- This field makes replicas of 1.3 mark their reports as incomplete.
-        redis.call('HSETNX', C, 'wanted', why)
-        return reply()
-    end
+    if not is_first_delivery or age(field('shared_at')) < observation_period then return reply() end
     redis.call('HDEL', C, 'shared_at', 'shared_by', 'checkpoint', 'made_at', 'zone', 'zone_since', 'currency',
         'candy_max_age', 'went_back_at', 'restarted')
-    want(why, true)
+    want('another installation has used this Redis database', true)
     generation, batches = field('generation'), 0
 end
 local is_behind = field('generation') < generation
@@ -117,6 +112,7 @@ end
 -- because a slow installation must still be audited.
 local follows_outage = get('made_at') ~= get('backlog_at') and math.abs(made_at - field('made_at')) > 2 * quiet
 if follows_outage or waiting > 1000 then redis.call('HSET', C, 'backlog_at', made_at) end
+-- Only release 1.4 reads 'observed'.
 if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at, 'observed', made_at) end
 local is_settled = math.abs(made_at - field('backlog_at')) >= quiet
 record_restart()

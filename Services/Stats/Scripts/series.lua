@@ -41,6 +41,7 @@ local function interrupt(series, number, made_at)
             awaited[#awaited + 1] = other
         end
     end
+    -- Only release 1.4 reads interrupted_by.
     series.awaited, series.interrupted_at, series.interrupted_by = awaited, tonumber(now()), made_at
     if series.loss and series.loss.awaited == number then series.loss.has_resumed = true end
     if resumes then
@@ -71,15 +72,8 @@ end
 -- Returns the time of the latest loss in the caller's PostgreSQL database.
 local function observe(virtual_host, number, made_at, is_first_delivery, period)
     local series, is_shared = load_series(virtual_host), false
-    -- Releases up to 1.3 leave only their latest checkpoint, and do not name their virtual host. A checkpoint from before
-    -- the latest interruption may have been forwarded late.
-    if get('made_at') and get('made_at') ~= get('observed') then
-        local may_be_late = age(series.interrupted_at) < period and field('made_at') <= series.interrupted_by
-        is_shared = not may_be_late and follow(series, field('checkpoint'), field('made_at'), period)
-        redis.call('HSET', C, 'observed', get('made_at'))
-    end
     if is_first_delivery then
-        is_shared = follow(series, number, made_at, period) or is_shared
+        is_shared = follow(series, number, made_at, period)
         local previous = get('virtual_host')
         -- An installation that has moved to another virtual host continues its numbers.
         if previous and previous ~= virtual_host and (get('shared_at') or number ~= field('checkpoint') + 1) then

@@ -29,11 +29,10 @@ package struct BookingLookupResults: Codable, Sendable {
         package init(_ booking: BookingOutcome?) { self.booking = booking }
     }
 
-    /// The results for as many of the first entries as fit into the reply. Nil in a reply from release 1.0, which
-    /// ignores `batch`.
-    package let results: [Result]?
+    /// The results for as many of the first entries as fit into the reply.
+    package let results: [Result]
 
-    /// The database's time of the lookups. Nil if no booking was found, and in a reply from release 1.2 or earlier.
+    /// The database's time of the lookups. Nil if no booking was found.
     package let at: Timestamp?
 
     package init(_ results: [Result], at time: Timestamp? = nil) {

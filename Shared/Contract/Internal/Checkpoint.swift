@@ -156,7 +156,7 @@ package struct SettledAnswer: Codable, Sendable, Equatable {
     package let lastBooking: Int
     /// The current counts and checksums of the requested chunk.
     package let settled: SettledChunk
-    /// The index of the next chunk that has bookings; nil if there is none, and in the replies of releases up to 0.3.
+    /// The index of the next chunk that has bookings; nil if there is none.
     package var nextChunk: Int?
 
     /// Creates a reply that does not name the next chunk.

@@ -1,8 +1,7 @@
 /// From booking-intake to notifier: the events that one command has caused for the bookings of one trip and address.
 /// notifier announces these events in one mail.
 ///
-/// The message is the first event with the additional member `trip_mail`. Release 1.0 ignores that member, and sends
-/// the same mail for the first event.
+/// The message is the first event with the additional member `trip_mail`.
 package struct TripMail: Codable, Sendable, Equatable {
     package var outcomes: [BookingOutcome] = []
     package var changes: [BookingChanged] = []

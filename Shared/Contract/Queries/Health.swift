@@ -50,7 +50,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let note: String?
         /// Whether the dependency works, but responds late.
         package var isSlow: Bool?
-        /// Only notifier reports the usage, since 1.4.
+        /// Only notifier reports the usage.
         package var usage: Usage?
 
         package init(_ name: String, problem: String?, note: String? = nil) {
@@ -208,11 +208,11 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let uptime: Int
         /// The number of handled messages, by queue.
         package let handled: [String: Int]
-        /// How many connections to the broker the replica has lost; nil in the replies of 1.1.
-        package var lostConnections: Int?
-        /// Whether the replica is about to shut down in an orderly way; nil in the replies of 1.1.
-        package var isStopping: Bool?
-        /// The host name, which is the pod's name in Kubernetes. Replies of 1.2 lack this and the following fields.
+        /// How many connections to the broker the replica has lost.
+        package var lostConnections = 0
+        /// Whether the replica is about to shut down in an orderly way.
+        package var isStopping = false
+        /// The host name, which is the pod's name in Kubernetes.
         package var host: String?
         /// Whether the replica still waits for its server or for connections, and consumes only health queries.
         package var isStarting: Bool?
@@ -222,7 +222,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package var delay: Int?
         /// Only booking-intake reports confirmations.
         package var confirmations: Confirmations?
-        /// Only booking-intake reports its database, from release 1.4 on.
+        /// Only booking-intake reports its database.
         package var database: Database?
 
         package init(id: String, uptime: Int, handled: [String: Int]) {
@@ -253,11 +253,10 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package let version: String
     /// The replica's current time. Compare each `since` with this time, not with the local clock.
     package let at: Timestamp
-    /// The replica's `CURRENCY`; nil in the replies of releases up to 0.5.
+    /// The replica's `CURRENCY`.
     package var currency: String?
-    /// The other settings in which replicas must agree, by variable; nil in the replies of releases up to 1.3.
+    /// The other settings in which replicas must agree, by variable.
     package var settings: [String: String]?
-    /// Nil in the replies of releases up to 1.0.
     package var replica: Replica?
     package var dependencies: [Dependency] = []
     package var queues: [Queue] = []

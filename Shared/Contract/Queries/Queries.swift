@@ -3,10 +3,10 @@
 public struct BookingQuery: TableMessage {
     /// The request id of the booking to fetch.
     public var requestID = ""
-    /// Whether the reply includes `BookingOutcome.trip`. Releases up to 0.4 ignore this field.
+    /// Whether the reply includes `BookingOutcome.trip`.
     package var withTrip: Bool?
     /// Makes the trip describe the transaction that caused the booking's latest event up to this time. If the time is
-    /// nil, and always in release 0.5, the trip describes only confirmations.
+    /// nil, the trip describes only confirmations.
     package var tripAt: Timestamp?
     /// If set, the reply has the results of these lookups instead. A query with a publisher name ignores this field.
     package var batch: [BookingLookup]?

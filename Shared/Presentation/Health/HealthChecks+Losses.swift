@@ -15,7 +15,7 @@ extension HealthChecks {
             text = localized(
                 "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
                 "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")
-        } else if let time = all.filter(distinguishesInstallations).compactMap(\.rewound).max() {
+        } else if let time = all.compactMap(\.rewound).max() {
             text = localized(
                 "PostgreSQL has lost data: at \(time), it had returned to an earlier state",
                 "PostgreSQL perdió datos: en \(time) había vuelto a un estado anterior")

@@ -15,12 +15,6 @@ extension HealthChecks {
         return [Finding(level: .problem, code: "redis_shared", service: service, text: text, fix: fix)]
     }
 
-    /// Whether a reply's `rewound` can be trusted. A replica of 1.3, whose replies have no settings, takes another
-    /// installation for lost data.
-    func distinguishesInstallations(_ health: ServiceHealth) -> Bool {
-        health.settings != nil || sharedRedisWarning == nil
-    }
-
     private var sharedRedisWarning: ServiceHealth.Problem? {
         replies.byService[.stats]?.flatMap { $0.warnings ?? [] }.first { $0.part == ServiceHealth.Problem.sharedRedis }
     }

@@ -57,7 +57,7 @@ package struct HealthReplies: Sendable {
         // On a slow broker, the first replies can be late.
         if byService.isEmpty { await ask(timedOut, by: client, timeout: timeout * 2) }
         await ask(byService.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
-        // These queries are sent separately, because they close the connection of a user with the permissions of 0.5.
+        // The first replies show which of the other services are running.
         await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
         await ask(
             timedOut.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
@@ -140,9 +140,8 @@ package struct HealthReplies: Sendable {
 }
 
 extension ServiceHealth {
-    /// Empty for a replica of 1.2 that has not started, and for releases before 1.1.
     var replicaID: String { replica?.id ?? "" }
-    var isStarting: Bool { replica?.isStarting ?? (dependencies.first?.name == ReleasedText.startup) }
+    var isStarting: Bool { replica?.isStarting == true }
     /// The replica's milliseconds since its start, which order its replies.
     var uptime: Int { replica?.uptime ?? 0 }
     var hasBacklogs: Bool { commands != nil || pending != nil || letters != nil }

@@ -38,7 +38,7 @@ private struct HealthResponder: Sendable {
         return queries.map { $0.reply(health) }
     }
 
-    /// The reply has no `problems`, because a reader of release 1.2 would take every start for a fault.
+    /// The reply has no `problems`, because a start is no fault.
     private func starting(_ replica: inout ServiceHealth.Replica) -> ServiceHealth {
         guard let problem = service.health.startupProblem else { return ServiceHealth(of: reporter) }
         if problem.part == Health.service { return failed(problem.error) }

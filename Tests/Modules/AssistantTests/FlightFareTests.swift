@@ -49,8 +49,8 @@ import Testing
         #expect(basis([plain], next: "1 F2") == .standard)
         #expect(basis([nearlyFull]) == .standard)
         #expect(basis([nearlyFull, plain]).flightID == "F2")
-        #expect(basis([flight("F0"), plain], from: "Bogotá").flightID == "F2")
-        #expect(basis([plain], from: "Leticia") == .noFlight(origin: "Leticia"))
+        #expect(basis([plain], from: "Bogotá").flightID == "F2")
+        #expect(basis([], from: "Leticia") == .noFlight(origin: "Leticia"))
         #expect(
             sample.wording(.english).fareNotes(.destinations(.cheapest), [:]) == ["A flight may have its own fare."])
     }

@@ -42,7 +42,7 @@ struct SearchTests {
             let members = requests[2...3].map { String(decoding: $0.body, as: UTF8.self) }.joined(separator: ",")
             try await intake.handle(SampleMessage("booking.group", #"{"group_id": "g", "requests": [\#(members)]}"#))
             let searches = [
-                "1": ["1", "juan"], "#2": ["1"], "g": ["g.2", "g.1"], "g. 1": ["g.1"], "99": [],
+                "1": ["1", "juan"], "#2": ["1"], "g": ["g.2", "g.1"], "g.1": ["g.1"], "99": [],
                 "juan": ["g.2", "g.1", "1", "juan"], "99999999999999999999": [],
             ]
             for (text, ids) in searches { #expect(try await intake.find(text) == ids, "\(text)") }

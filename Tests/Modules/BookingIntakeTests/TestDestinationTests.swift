@@ -23,12 +23,11 @@ struct TestDestinationTests {
         }
     }
 
-    @Test("are listed only on request, and for the verifier of 1.0")
+    @Test("are listed only on request")
     func list() async throws {
         try await withTestDestination { intake throws in
-            func isListed(_ body: String, by program: String = "shop") async throws -> Bool {
-                var query = SampleMessage("query.destinations", body)
-                query.message.appID = program
+            func isListed(_ body: String) async throws -> Bool {
+                let query = SampleMessage("query.destinations", body)
                 let list = try await intake.handle(query).answer(as: DestinationList.self)
                 #expect(list.destinations.contains { $0.destination == "San Andrés" })
                 return list.destinations.contains { $0.destination == Self.name }
@@ -37,7 +36,6 @@ struct TestDestinationTests {
             #expect(try await isListed(#"{"after": ""}"#) == false)
             #expect(try await isListed(#"{"include_tests": true}"#))
             #expect(try await isListed(#"{"after": "", "include_tests": true}"#))
-            #expect(try await isListed("{}", by: "caramelo-chaos-questions"))
         }
     }
 

@@ -44,7 +44,6 @@ struct TripMailMessageTests {
             #expect(try mails(last) == [QueueName.notifications: [Family.all.sorted()]] && last.replies.count == 1)
             let message = try #require(last.messages.last)
             #expect(try TripMail.read(from: message.message.body)?.isWholeTrip == true)
-            // Release 1.0 reads only the first event.
             #expect(try JSON.decode(BookingOutcome.self, from: message.message.body).email == "ana@example.com")
 
             let repeated = try #require(try await intake.handle(prices[0]).messages.first { $0.exchange.isEmpty })
@@ -113,7 +112,7 @@ struct TripMailMessageTests {
             var query = BookingQuery(requestID: "ana-out")
             query.batch = [BookingLookup("teo-back"), BookingLookup("nobody"), BookingLookup("ana-out", tripAt: .now)]
             let reply = try await intake.handle(SampleMessage("query.booking", JSON.encode(query)))
-            let bookings = try #require(try reply.answer(as: BookingLookupResults.self).results).map(\.booking)
+            let bookings = try reply.answer(as: BookingLookupResults.self).results.map(\.booking)
             #expect(bookings.map { $0?.requestID } == ["teo-back", nil, "ana-out"])
             #expect(bookings.map { $0?.trip?.count } == [nil, nil, 4])
 

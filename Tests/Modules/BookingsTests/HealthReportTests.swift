@@ -148,7 +148,7 @@ private let cases: [Case] = [
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
     Case("pricing is frozen", .problem, ["no_reply pricing"]) { $0.silence(.pricing) },
-    Case("the login has the permissions of 0.5", .ok, ["not_asked pricing"], "bookings broker setup") {
+    Case("the login lacks a permission", .ok, ["not_asked pricing"], "bookings broker setup") {
         $0.silence(.pricing, by: .refused("access to topic refused"))
     },
     Case("the assistant is frozen", .problem, ["no_reply assistant"]) {
@@ -182,8 +182,6 @@ private let cases: [Case] = [
         $0.replies.byService[.deadLetter]?[0].warnings = [.init(ServiceHealth.Problem.brokerData, error: "empty")]
     },
     Case("another installation shares Redis", .problem, ["redis_shared stats"], "its own Redis database") {
-        // The first replica has the release 1.3, which takes that installation for lost data.
-        $0.replies.byService[.stats]?[0].rewound = Situation.now
         $0.addReplica(of: .stats) {
             $0.settings = [:]
             $0.warnings = [.init(ServiceHealth.Problem.sharedRedis, error: "another installation")]
@@ -207,9 +205,6 @@ private let cases: [Case] = [
         $0.setSettings(["REPORT_TIME_ZONE": "UTC"], of: .bookingIntake)
         $0.setSettings(["REPORT_TIME_ZONE": "Europe/Madrid"], of: .stats)
         $0.setSettings(["REPORT_TIME_ZONE": "Europe/Madrid"], of: .notifier)
-    },
-    Case("a replica of 1.3 reports no settings", .ok, []) {
-        $0.addReplica(of: .candyAccounting) { $0.settings = ["CANDY_COST": "20"] }
     },
     Case("one replica cannot use its server", .problem, ["not_ready notifier"], "notifier, 1 of 2 replicas (pod-2, ") {
         $0.addReplica(of: .notifier) { $0.dependencies = [.init("mail", problem: "refused")] }

@@ -88,16 +88,6 @@ struct LocalMailTests {
             try lastText().contains(isChecked ? "11:00 AM, Tenerife time (UTC+1)" : "12:00 PM, Madrid time (UTC+2)"))
     }
 
-    @Test("keep an event's zones if booking-intake 0.5 replies, unless the origin has changed")
-    func earlierRelease() throws {
-        var reply = withoutZones(booking())
-        let checked = try #require(Notification.outcome(booking()).checked(against: reply, at: .now)).booking
-        #expect(checked.originTimeZone == "Atlantic/Canary" && checked.destinationTimeZone == "Europe/Madrid")
-        reply.origin = "Bilbao"
-        let moved = try #require(Notification.outcome(booking()).checked(against: reply, at: .now)).booking
-        #expect(moved.origin == "Bilbao" && moved.originTimeZone == nil)
-    }
-
     @Test("use the configured zone for a place without a usable zone", arguments: [nil, "Mars/Olympus"])
     func unknownZone(zone: String?) async throws {
         var booking = booking()

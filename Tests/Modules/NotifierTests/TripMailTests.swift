@@ -142,13 +142,13 @@ struct TripMailTests {
         #expect(Set(mail.calendarFiles.keys) == ["OUT-1043.ics", "OUT-1044.ics"])
     }
 
-    @Test("reports the largest exchange in messages that booking-intake accepts, the first booking last")
+    @Test("reports the largest exchange in messages that booking-intake accepts")
     func largeReport() async {
         let parts = (1...100).map { Notification.outcome(confirmed("r\($0)", number: $0)) }
         let reporter = MailReporter(intake)
         reporter.add(parts[0].trip(parts, others: OtherBookings(), checkedAt: dawn), reason: nil)
         await reporter.publish()
-        #expect(intake.snapshot.reports.map { $0.mails.map(\.bookingNumber) } == [Array(65...100), Array(1...64)])
+        #expect(intake.snapshot.reports.map { $0.mails.map(\.bookingNumber) } == [Array(1...64), Array(65...100)])
     }
 
     @Test("reaches the other members after the first member has had a mail of its own")

@@ -5,7 +5,6 @@ import Testing
 
 /// Two installations in one Redis database. Events are written as words, ten seconds apart by the databases' clocks:
 /// - `P7` and `S7`: the checkpoint 7 of production and of staging
-/// - `O7`: staging's checkpoint 7, which a stats of release 1.3 handles
 /// - `F7`: a copy of production's first checkpoint 7, which candy-accounting forwards late
 /// - `wait`: the observation period passes
 private struct Installations {
@@ -36,26 +35,14 @@ private struct Installations {
                 firstCheckpoints[number] = firstCheckpoints[number] ?? checkpoint
                 try await production.deliver(checkpoint)
             case "S": try await staging.deliver(checkpoint)
-            case "F":
+            default:
                 try await production.deliver(#require(firstCheckpoints[number]), key: RoutingKey.figuresCheckpoint)
-            default: try await storeAsEarlierRelease(checkpoint)
             }
         }
     }
 
     var reportsLoss: Bool { get async throws { try await production.health().rewound != nil } }
     var note: String? { get async throws { try await production.health().dependencies.first?.note } }
-
-    private func storeAsEarlierRelease(_ checkpoint: FiguresCheckpoint) async throws {
-        let script = """
-            if tonumber(ARGV[1]) <= tonumber(redis.call('HGET', 'stats:control', 'checkpoint') or 0) then
-                redis.call('HSET', 'stats:control', 'lost_at', redis.call('TIME')[1] .. '000')
-            end
-            return redis.call('HSET', 'stats:control', 'checkpoint', ARGV[1], 'made_at', ARGV[2])
-            """
-        _ = try await production.redis.evaluate(
-            RedisScript(script), ["\(checkpoint.checkpoint)", "\(checkpoint.madeAt.milliseconds)"])
-    }
 
     /// Moves the stored arrival times a minute into the past.
     private func passObservationPeriod() async throws {
@@ -85,7 +72,6 @@ struct SharedRedisTests {
             "P98 S98 P99 S99 P100", "P98 S99 P99 S100 P100",
             // Production's stats is down while staging starts.
             "P98 S1 S2 wait S3 S4 P99 S5 P100",
-            "P99 O1 P100", "P99 O500 P100", "O500 P99 O501 P100", "P98 O1 O2 O3 P99 O4 O5 P100",
         ], ["staging", "caramelo"])
     func sharing(events: String, stagingHost: String) async throws {
         var both = try await Installations(stagingHost: stagingHost)
@@ -148,7 +134,7 @@ struct SharedRedisTests {
 
     @Test(
         "is not suspected after lost, late or moved checkpoints",
-        arguments: ["P1 P3 P5 P6", "P1 P2 F1 P3", "P1 O2 O3 P4", "S1 S2 P3 P4"])
+        arguments: ["P1 P3 P5 P6", "P1 P2 F1 P3", "S1 S2 P3 P4"])
     func oneInstallation(events: String) async throws {
         var both = try await Installations(stagingHost: "former")
         try await both.play(events)

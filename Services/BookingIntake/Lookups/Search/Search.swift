@@ -21,7 +21,7 @@ struct Search: Sendable {
         let deadline = ContinuousClock.now + timeLimit
         let text = Text.trimmed(query.text)
         let cursor = SearchCursor(query.after)
-        let exact = try await exactMatches(number: Int(text.drop { $0 == "#" }), id: Self.id(in: text))
+        let exact = try await exactMatches(number: Int(text.drop { $0 == "#" }), id: text)
         var page = SearchPage()
         for booking in exact where cursor.isInExactMatches && booking.number < cursor.below {
             guard page.add(booking) else { return page.reply(next: .init(at: booking, isInExactMatches: true)) }
@@ -66,12 +66,5 @@ struct Search: Sendable {
         let scanned: Source = { try await Candidates(where: hasSameKey, below: $0, in: database) }
         let isIndexed = try await database.isBuilt(.addresses)
         return (isIndexed ? indexed : scanned, { $0.booking.has(address: text) })
-    }
-
-    /// Converts the text to an id. Spaces after dots are removed, because the mails of release 0.3 printed ids with
-    /// such spaces.
-    private static func id(in text: String) -> String {
-        let parts = text.split(whereSeparator: \.isWhitespace)
-        return parts.dropLast().allSatisfy { $0.hasSuffix(".") } ? parts.joined() : text
     }
 }

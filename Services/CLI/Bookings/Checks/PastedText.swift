@@ -14,7 +14,7 @@ enum PastedText {
 
     /// Returns the e-mail address in the text, or else a labelled number or id, or else the text after the last colon.
     static func searchTerm(of pasted: String) -> String {
-        let text = joiningDots(pasted.cleaned)
+        let text = pasted.cleaned
         let words = text.split { $0 == " " || ":<>".contains($0) }.map(trimmed).filter { !$0.isEmpty }
         if let address = words.first(where: { $0.contains("@") }) { return String(address.prefix { $0 != "?" }) }
         // Match a line such as `Número de reserva: 11 · Destino: Cali`, or a subject such as
@@ -27,30 +27,6 @@ enum PastedText {
         // Match a line such as `Pasajero: Marta Ruiz`.
         let value = trimmed(text.split(separator: ":").last ?? "")
         return value.isEmpty ? text : value
-    }
-
-    /// Removes the space that mails of release 0.3 and earlier have after each dot of an id. The space after an
-    /// initial, as in `J. Pérez`, is kept.
-    private static func joiningDots(_ text: String) -> String {
-        var words: [Substring] = []
-        // Work backwards, because only the last part of an id may contain the digits that identify it as an id.
-        for word in text.split(separator: " ").reversed() {
-            guard let rest = words.last, word.hasSuffix("."), continuesID(word, rest) else {
-                words.append(word)
-                continue
-            }
-            words[words.count - 1] = word + rest
-        }
-        return words.reversed().joined(separator: " ")
-    }
-
-    private static func continuesID(_ start: Substring, _ rest: Substring) -> Bool {
-        let whole = trimmed(start + rest)
-        // Don't join an abbreviation such as `No. 11`, or the end of a sentence such as `11. Gracias`.
-        let isAbbreviation = ["no", "nro", "num"].contains(String(start).folded)
-        let beginsSentence = rest.first?.isUppercase == true && !rest.contains(where: \.isNumber)
-        let looksLikeID = whole.utf8.allSatisfy(Contract.isOfID) && whole.contains(where: \.isNumber)
-        return looksLikeID && !isAbbreviation && !beginsSentence
     }
 
     private static func trimmed(_ text: Substring) -> String {

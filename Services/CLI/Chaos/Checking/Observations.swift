@@ -61,7 +61,6 @@ package struct Observations: Sendable {
     package struct Flight: Sendable, Equatable {
         package var scheduled: ScheduledFlight
         package var taken: Int
-        /// Releases up to 0.4 report neither held nor free seats.
         package var held: Int?
         package var free: Int?
 

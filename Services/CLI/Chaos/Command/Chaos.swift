@@ -70,9 +70,7 @@ struct Chaos: LongRun {
     var yes = false
     @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to hold seats and book at firm prices.")
     var checkouts = true
-    @Flag(
-        inversion: .prefixedNo,
-        help: "With --amqp-url or --from: whether to check trips and the ledger, which needs replicas of 1.0 or later.")
+    @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to send trip commands and check the ledger.")
     var trips = true
     @Flag(help: "Run booking-intake with REQUIRE_FLIGHT=1. With --amqp-url, the setting is detected instead.")
     var requireFlight = false

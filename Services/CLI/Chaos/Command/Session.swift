@@ -24,7 +24,6 @@ final class Session: Sendable {
     let load: Load
     /// Nil in a run without checkouts.
     private let checkoutLoad: CheckoutLoad?
-    let coverage: TripCoverage
     /// Nil in a run without trips.
     private let tripLoad: TripLoad?
     let observer: Observer
@@ -46,7 +45,7 @@ final class Session: Sendable {
     /// Connects and starts to listen. The services must be ready.
     /// - Parameters:
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
-    ///   - zone: the `REPORT_TIME_ZONE` to assume if the services do not report theirs.
+    ///   - zone: the `REPORT_TIME_ZONE` to assume if the installation has not chosen one.
     ///   - scope: the kinds of chains that may be sent.
     init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
@@ -64,7 +63,6 @@ final class Session: Sendable {
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
         translator = try await Translator.ofInstallation(queries, fallbackZone: zone)
-        coverage = try await TripCoverage(setup, amqpURL: amqpURL, timeout: timeout)
         let queuePrefix = "\(Self.queues)-\(prefix)"
         let ownEvents = SeenEvents(translator) { $0.hasPrefix(prefix + "-") }
         shopListeners = try await ShopListeners(amqpURL, name: queuePrefix, ownEvents)
@@ -79,7 +77,7 @@ final class Session: Sendable {
         checkoutLoad =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
-        if coverage.withoutTrips == nil {
+        if setup.trips {
             let sender = TripSender(
                 addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout,
                 onSend: latencies.begin)
@@ -232,7 +230,7 @@ final class Session: Sendable {
         observed.flights = try await observer.flights(flights + ofChains + ofCheckouts + ofTrips)
         observed.customers = try await observer.customers(addresses)
         observed.destinations = try await observer.destinations()
-        if coverage.withoutLedger == nil { observed.ledgers = try await observer.ledgers(ledgerFilters) }
+        if setup.trips { observed.ledgers = try await observer.ledgers(ledgerFilters) }
         return observed
     }
 

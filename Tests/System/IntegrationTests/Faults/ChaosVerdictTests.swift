@@ -27,8 +27,7 @@ struct ChaosVerdictTests {
     }
 
     /// Runs the command of the Helm chart's Job as the shipped broker user `chaos`.
-    /// - Parameter isRestricted: whether the user is forbidden to read `booking_outcomes` and to send health queries,
-    ///   ledger queries and trip exchanges.
+    /// - Parameter isRestricted: whether the user is forbidden to read `booking_outcomes` and to send health queries.
     private func verdict(on system: TestSystem, isValid: Bool, isRestricted: Bool = false) async throws -> Verdict {
         if isRestricted {
             let user = "chaos-\(system.name)"
@@ -37,7 +36,7 @@ struct ChaosVerdictTests {
                 #"{"configure": ".*", "write": ".*", "read": "^(?!booking_outcomes)"}"#)
             try await system.broker(
                 "PUT", "topic-permissions/\(system.name)/\(user)",
-                #"{"exchange": "bookings", "write": "^(?!query.health|query.sales|trip.exchange)", "read": ".*"}"#)
+                #"{"exchange": "bookings", "write": "^(?!query.health)", "read": ".*"}"#)
         }
         let url = system.amqpURL(of: "chaos")
         let options = ["--amqp-url", url, "--yes", "--json", "--seconds", "6", "--rate", "100", "--seed", "1"]
@@ -70,10 +69,7 @@ struct ChaosVerdictTests {
             let verdict = try await verdict(on: system, isValid: true, isRestricted: true)
             #expect(!verdict.setup.requiresFlight)
             #expect(verdict.observed == nil)
-            #expect(
-                verdict.uncheckedSubjects.isSuperset(of: [
-                    "booking_outcomes", "consumers", "holds", "trips", "the ledger",
-                ]))
+            #expect(verdict.uncheckedSubjects.isSuperset(of: ["booking_outcomes", "consumers", "holds"]))
         }
     }
 

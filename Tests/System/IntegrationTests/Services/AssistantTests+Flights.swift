@@ -15,7 +15,6 @@ extension AssistantTests {
             #expect(next.text.contains("F7") && next.text.contains("31 December 2089 at 21:00"), "\(next)")
             #expect(try await ask(system, "¿Hay vuelos a Cali el 31 de diciembre de 2089?").text.contains("F7"))
 
-            // The permissions of release 0.3 do not include `query.flights`.
             let permissions = #"{"exchange": "bookings", "write": "^query\\.(destinations|quote)$", "read": ".*"}"#
             _ = try await system.broker("PUT", "topic-permissions/\(system.name)/assistant-\(system.name)", permissions)
             for replica in system.replicas(of: "assistant") {
@@ -26,7 +25,6 @@ extension AssistantTests {
             try await system.ready()
             let refused = try await ask(system, "When is the next flight to Cali?")
             #expect(refused.by == "unavailable" && refused.text.contains("may not ask query.flights"), "\(refused)")
-            #expect(try await ask(system, Self.question).text.contains(Self.price))
         }
     }
 

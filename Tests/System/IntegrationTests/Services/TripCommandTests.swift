@@ -127,7 +127,7 @@ struct TripCommandTests {
             }
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
 
-            // A login with the permissions of 0.5.
+            // A login that may not query trips.
             let permissions =
                 #"{"exchange": "bookings", "write": "^(booking\\..*|query\\.(booking|flight))$", "read": ".*"}"#
             try await system.broker("PUT", "topic-permissions/\(system.name)/guest", permissions)

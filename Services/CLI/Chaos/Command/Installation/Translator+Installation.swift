@@ -6,7 +6,7 @@ import Foundation
 
 extension Translator {
     /// Asks booking-intake for the installation's currency and time zone.
-    /// - Parameter fallbackZone: the zone of a release up to 0.5, whose reply has neither.
+    /// - Parameter fallbackZone: the zone of an installation that has not chosen one.
     static func ofInstallation(_ client: BookingClient, fallbackZone: String) async throws -> Translator {
         var list: DestinationList?
         try await eventually("booking-intake lists its destinations", within: 120) {

@@ -20,8 +20,7 @@ extension Verdict {
         if counts.checkouts?.guaranteed == 0 {
             skip("holds", because: "no request had a certainly valid hold; see HOLD_MAX_SEATS and HOLD_MAX_SECONDS")
         }
-        if let reason = session.coverage.withoutTrips { skip("trips", because: reason) }
-        if let reason = session.coverage.withoutLedger { skip("the ledger", because: reason) }
+        if !setup.trips { for subject in ["trips", "the ledger"] { skip(subject, because: "--no-trips was given") } }
         if !session.generator.hasDeadLetters {
             skip("dead letters", because: "the run sends no command that should become a dead letter")
         }
