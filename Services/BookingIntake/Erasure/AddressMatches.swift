@@ -14,8 +14,6 @@ struct AddressMatches {
     var former: [StoredBooking] = []
     /// The pending bookings with the address, which cannot be erased yet.
     var pending: [StoredBooking] = []
-    /// The bookings of any person that a release up to 0.3 erased without removing their hashes.
-    var partlyErased: [StoredBooking] = []
     /// The address in each combination of upper and lower case in which it is stored.
     var caseVariants: [String] = []
 
@@ -34,17 +32,14 @@ extension AddressMatches {
         let address = ErasedAddress(command.email)
         var numbers: Set<Int> = []
         var caseVariants: Set<StoredKey> = []
-        var partlyErased: Set<Int> = []
         for row in try connection.run(candidates(for: address, whereNumber: scope)) {
-            let number = try row.int("number")
-            if try row.bool("is_unfinished") { partlyErased.insert(number) }
             guard let email = try row.optionalString("address"), address.matches(email) else { continue }
-            numbers.insert(number)
+            numbers.insert(try row.int("number"))
             caseVariants.insert(StoredKey(email))
         }
         var matches = AddressMatches(caseVariants: caseVariants.map(\.text))
         let found = try matchingBookings(
-            Array(numbers.union(partlyErased)) + predecessors(of: numbers, on: connection),
+            Array(numbers) + predecessors(of: numbers, on: connection),
             isLocking: command.preview != true, on: connection)
         matches.upcoming = found.filter {
             address.matches($0.email) && $0.status == .confirmed && ($0.departsAt ?? now) > now
@@ -59,9 +54,7 @@ extension AddressMatches {
             }
         }
         for booking in found where !kept.contains(booking.number) {
-            if partlyErased.contains(booking.number) {
-                matches.partlyErased.append(booking)
-            } else if idsToErase.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
+            if idsToErase.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
                 matches.current.append(booking)
             } else if !numbers.contains(booking.number) {
                 continue
@@ -116,20 +109,15 @@ extension AddressMatches {
     private static func candidates(for address: ErasedAddress, whereNumber scope: PostgresStatement)
         -> PostgresStatement
     {
-        // Only an invalid request is stored without an address.
-        let isPartlyErased: PostgresStatement = """
-            (email IS NULL AND problems IS NULL AND content_hash <> \(constant: StoredBooking.erasedHash))
-            """
-        return """
-            SELECT number, unnest(ARRAY[email, customer, confirmed_as ->> 'email']) AS address,
-                \(isPartlyErased) AS is_unfinished
-            FROM bookings WHERE number \(scope) AND (\(address.mayMatch("email")) OR \(address.mayMatch("customer"))
-                OR \(address.mayMatch("confirmed_as ->> 'email'")) OR \(isPartlyErased))
-            UNION ALL
-            SELECT booking_number, address, false FROM booking_changes,
-                unnest(ARRAY[details #>> '{before,email}', details #>> '{after,email}',
-                    event::jsonb #>> '{before,email}', event::jsonb ->> 'email']) AS address
-            WHERE booking_number \(scope) AND \(address.mayMatch("address"))
-            """
+        """
+        SELECT number, unnest(ARRAY[email, customer, confirmed_as ->> 'email']) AS address
+        FROM bookings WHERE number \(scope) AND (\(address.mayMatch("email")) OR \(address.mayMatch("customer"))
+            OR \(address.mayMatch("confirmed_as ->> 'email'")))
+        UNION ALL
+        SELECT booking_number, address FROM booking_changes,
+            unnest(ARRAY[details #>> '{before,email}', details #>> '{after,email}',
+                event::jsonb #>> '{before,email}', event::jsonb ->> 'email']) AS address
+        WHERE booking_number \(scope) AND \(address.mayMatch("address"))
+        """
     }
 }

@@ -6,15 +6,13 @@ enum BookingErasure {
         throws(PostgresError)
     {
         try removePersonalData(from: matches.current, by: author, on: connection)
-        try removePersonalData(from: matches.partlyErased, by: nil, on: connection)
         try remove(matches.caseVariants, from: matches.former, on: connection)
         try detachFromCustomers(matches.current, on: connection)
     }
 
     /// Removes the personal fields of bookings, including their former values.
-    /// - Parameter author: `nil` if an earlier release has already erased the bookings.
     private static func removePersonalData(
-        from bookings: [StoredBooking], by author: String?, on connection: isolated PostgresConnection
+        from bookings: [StoredBooking], by author: String, on connection: isolated PostgresConnection
     ) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
@@ -22,7 +20,7 @@ enum BookingErasure {
             """
             UPDATE bookings SET \(PassengerField.personal.list { "\(sql: $0.column) = NULL" }), customer = NULL,
                 confirmed_as = \(.withoutPersonalData("confirmed_as")),
-                erased_at = CASE WHEN \(author != nil)::boolean THEN now() END, erased_by = \(author)
+                erased_at = now(), erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
             """)
         try UndeliveredEvents.removePersonalData(of: bookings.map(\.number), on: connection)

@@ -24,14 +24,6 @@ extension HistoryStep {
         return later
     }
 
-    /// The same step without personal data.
-    var withoutPersonalData: HistoryStep {
-        var step = self
-        step.before = before?.withoutPersonalData.orNil
-        step.after = after?.withoutPersonalData.orNil
-        return step
-    }
-
     /// The step as a publisher may see it.
     func shown(to publisher: String?) -> HistoryStep {
         var step = self

@@ -24,9 +24,7 @@ struct StoredHistory: Sendable {
         var steps = Self.withMonotonicTimes(lifecycle) + mails.map(withAddress)
         if let commentedAt { steps.append(HistoryStep(.commented, at: commentedAt)) }
         if let erasedAt = booking.erasedAt { steps.append(HistoryStep(.erased, at: erasedAt, by: erasedBy)) }
-        steps.sort { $0.at < $1.at }
-        // An erasure by release 0.3 left the personal data in the details of changes.
-        return booking.isErased ? steps.map(\.withoutPersonalData) : steps
+        return steps.sorted { $0.at < $1.at }
     }
 
     /// The request, decision, changes and cancellation, whose order is known regardless of their times.

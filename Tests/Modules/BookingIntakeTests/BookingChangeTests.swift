@@ -30,6 +30,7 @@ struct BookingChangeTests {
             let booking = try await intake.booking(request)
             #expect(booking.passengerName == "Luz" && booking.email == "new@example.com")
             try await intake.execute("UPDATE bookings SET revision = 9")
+            try await intake.repeatMigration(28)
             #expect(try await change(#""passenger_name": "Eva""#, 8) == .superseded)
         }
     }

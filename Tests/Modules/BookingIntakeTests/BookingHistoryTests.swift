@@ -85,6 +85,7 @@ struct BookingHistoryTests {
             #expect(change?.before == Details(request.name, nil, nil) && change?.after == Details("Eva", nil, nil))
             try await intake.handle(request.renaming("Luz"))
             try await intake.execute("UPDATE bookings SET passenger_name = NULL, email = NULL, confirmed_as = NULL")
+            try await intake.repeatMigration(28)
             let steps = try await intake.history(request).steps
             #expect(steps.count == 4 && steps.allSatisfy { $0.before == nil && $0.after == nil })
             try await intake.execute("UPDATE bookings SET erased_at = now(), erased_by = 'clerk'")

@@ -199,9 +199,6 @@ struct ErasureTests {
                 SampleMessage("booking.group", group),
             ]
             for message in messages { try await intake.price(intake.handle(message)) }
-            // Simulates an erasure by release 0.3.
-            try await intake.book(request("gone@example.com"))
-            try await intake.execute("UPDATE bookings SET passenger_name = NULL, email = NULL WHERE email LIKE 'gone%'")
 
             #expect(try await intake.forget(single.email).bookings == 4)
             #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 1)
@@ -215,9 +212,31 @@ struct ErasureTests {
             #expect(try await intake.handle(single.message).answer().code == .requestIDReused)
             let other = SampleMessage("booking.group", group.replacing("eva@", with: "luis@"))
             #expect(try await intake.handle(other).answer().code == .requestIDReused)
-            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 6)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 5)
             #expect(try await intake.tables(containing: "juan@") == 0)
             #expect(try await intake.selectInt("SELECT count(passenger_name) FROM bookings") == 1)
+        }
+    }
+
+    @Test("the migration removes what an erasure by release 0.3 has left, and nothing else")
+    func oldErasure() async throws {
+        try await Intake.with { intake in
+            var invalid = request("invalid@example.com")
+            invalid.age = 200
+            try await intake.handle(invalid.message)
+            for name in ["gone", "kept"] {
+                let booking = request("\(name)@example.com")
+                try await intake.book(booking)
+                try await intake.handle(booking.command("booking.change", #""email": "\#(name).new@example.com""#))
+                try await intake.handle(booking.command("booking.comment", #""text": "\#(name) comment""#))
+            }
+            try await intake.execute("UPDATE bookings SET passenger_name = NULL, email = NULL WHERE email LIKE 'gone%'")
+            try await intake.execute("DELETE FROM customers WHERE email LIKE 'gone%'")
+            let kept = try await intake.tables(containing: "kept")
+            try await intake.repeatMigration(28)
+            #expect(try await intake.tables(containing: "gone") == 0)
+            #expect(try await intake.tables(containing: "kept") == kept)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 2)
         }
     }
 

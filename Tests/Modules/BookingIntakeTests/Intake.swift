@@ -133,6 +133,13 @@ struct Intake: Sendable {
 
     func execute(_ sql: String) async throws { _ = try await query(sql) }
 
+    /// Runs the migration to a schema version again, on rows that imitate an earlier release.
+    func repeatMigration(_ version: Int) async throws {
+        try await database.inTransaction { connection throws(PostgresError) in
+            try connection.execute(script: Database.migrations[version - 1])
+        }
+    }
+
     private func query(_ sql: String) async throws -> PostgresRows {
         try await database.inStatements { connection throws(PostgresError) in try connection.query(sql) }
     }

@@ -70,12 +70,6 @@ extension PassengerDetails {
 
     /// `nil` if there is no value.
     var orNil: Self? { self == Self() ? nil : self }
-
-    var withoutPersonalData: Self {
-        var details = self
-        for field in PassengerField.personal { details[field] = nil }
-        return details
-    }
 }
 
 extension BookingOutcome {

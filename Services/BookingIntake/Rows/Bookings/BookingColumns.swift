@@ -100,8 +100,6 @@ extension Booking {
             let wasPending = try row.optionalTime("settled_ms") != row.time("accepted_ms")
             hasLostSeat = status == .cancelled || wasPending
         }
-        // An erasure by an earlier release did not clear the personal fields that were added later.
-        if isErased { details = details.withoutPersonalData }
     }
 
     init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {

@@ -38,7 +38,7 @@ enum ChangeRows {
         if requestIDs.isEmpty { return [:] }
         let rows = try connection.run(
             """
-            SELECT request_id, revision, \(PassengerField.all.list { "\(sql: $0.revisionColumn)" })
+            SELECT request_id, \(PassengerField.all.list { "\(sql: $0.revisionColumn)" })
             FROM bookings WHERE request_id = ANY(\(requestIDs)::text[])
             """)
         var found: [String: Revisions] = [:]
@@ -47,21 +47,13 @@ enum ChangeRows {
             for field in PassengerField.all {
                 revisions.values[field.name] = try row.optionalInt(field.revisionColumn)
             }
-            let combined = try row.optionalInt("revision")
-            if combined != revisions.combined {
-                for name in Revisions.combinedFields { revisions.values[name] = combined }
-            }
             found[try row.string("request_id")] = revisions
         }
         return found
     }
 }
 
-/// Compatibility with release 0.3, which stored a single revision for its three fields in the column `revision`. Later
-/// releases store the greatest of the three fields' revisions there. Any other value was therefore written by 0.3, and
-/// applies to all three fields.
 extension Revisions {
-    fileprivate static let combinedFields = ["passenger_name", "email", "flight_id"]
-
-    fileprivate var combined: Int? { Self.combinedFields.compactMap { values[$0] }.max() }
+    /// The value of the column `revision`. If release 1.4 finds another value there, it applies it to these fields.
+    fileprivate var combined: Int? { ["passenger_name", "email", "flight_id"].compactMap { values[$0] }.max() }
 }
