@@ -125,16 +125,20 @@ let package = Package(
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Locking"),
         shared("Tools/Random"),
-        shared("Drivers/Connections", ["CarameloCCrypto", "CarameloLocking"]),
-        shared("Contract"),
+        shared("Encodings"),
+        shared("Drivers/Connections", ["CarameloCCrypto", "CarameloEncodings", "CarameloLocking"]),
+        shared("Drivers/Zlib", ["CarameloCZlib"]),
+        shared("Contract", ["CarameloEncodings"]),
         shared("Time", ["CarameloContract", "CarameloLocking"]),
         shared("Drivers/AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
         shared(
-            "Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", "CarameloLocking", metrics], isWrapper: true),
+            "Drivers/Postgres",
+            ["CarameloCLibPQ", "CarameloConnections", "CarameloEncodings", "CarameloLocking", metrics], isWrapper: true),
         shared(
             "Drivers/Redis", ["CarameloCCrypto", "CarameloCHiredis", "CarameloConnections", metrics], isWrapper: true),
         shared(
-            "Drivers/SMTP", ["CarameloCCurl", "CarameloConnections", "CarameloContract", "CarameloLocking"],
+            "Drivers/SMTP",
+            ["CarameloCCurl", "CarameloConnections", "CarameloContract", "CarameloEncodings", "CarameloLocking"],
             isWrapper: true),
         shared("Drivers/Workbook", ["CarameloCWorkbook", "CarameloCZlib", "CarameloContract"], isWrapper: true),
         shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking"]),
@@ -159,7 +163,7 @@ let package = Package(
         shared(
             "Runtime",
             [
-                "CarameloAMQP", "CarameloCGlibc", "CarameloCZlib", "CarameloConnections", "CarameloContract",
+                "CarameloAMQP", "CarameloCGlibc", "CarameloConnections", "CarameloContract", "CarameloZlib",
                 "CarameloLocking", "CarameloTime", log, metrics, coreMetrics, lifecycle, tracing, signals, nioCore,
                 nioHTTP, subprocess,
                 system,
@@ -168,7 +172,8 @@ let package = Package(
         .target(
             name: "CarameloWebPages",
             dependencies: [
-                "CarameloCCrypto", "CarameloContract", "CarameloHTML", "CarameloLanguages", "CarameloLocking",
+                "CarameloCCrypto", "CarameloContract", "CarameloEncodings", "CarameloHTML", "CarameloLanguages",
+                "CarameloLocking",
                 "CarameloRuntime", log,
             ],
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
@@ -199,14 +204,16 @@ let package = Package(
         service(
             "DeadLetter",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloCZlib",
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloEncodings",
+                "CarameloZlib",
                 "CarameloHTML", "CarameloLanguages", "CarameloManagement", "CarameloWebPages", subprocess, system,
             ], hasFiles: true),
         .executableTarget(
             name: "CarameloBookings",
             dependencies: [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloLocking",
+                "CarameloEncodings", "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger",
+                "CarameloLocking",
                 "CarameloManagement", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/CLI/Bookings", swiftSettings: strict),
     ]
@@ -343,7 +350,8 @@ func brokenServices() -> [Target] {
 @MainActor func fuzzer() -> Target {
     let bookings = package.targets.filter { $0.name == "CarameloBookings" }.flatMap(\.dependencies)
     return .executableTarget(
-        name: "caramelo-fuzz", dependencies: bookings + ["CarameloCWorkbook", "CarameloCZlib"], path: "Tests/Fuzz",
+        name: "caramelo-fuzz", dependencies: bookings + ["CarameloCWorkbook", "CarameloCZlib", "CarameloZlib"],
+        path: "Tests/Fuzz",
         exclude: ["Linked/Bookings/Bookings.swift", "words.dict"], swiftSettings: strict)
 }
 

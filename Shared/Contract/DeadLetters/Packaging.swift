@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 /// An envelope or encoding that can keep a service from reading a message. It is detected from the body alone.
 ///
 /// Each raw value completes a sentence that begins with "the body".
@@ -162,26 +164,17 @@ package enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible 
         let hasByteOrderMark = body.starts(with: [0xFF, 0xFE]) || body.starts(with: [0xFE, 0xFF])
         let isBigEndian = hasByteOrderMark ? body[0] == 0xFE : body[0] == 0
         guard hasByteOrderMark || (body[0] == 0) != (body[1] == 0) else { return nil }
-        let units = stride(from: hasByteOrderMark ? 2 : 0, to: body.count, by: 2).map { index -> UInt16 in
-            let first = UInt16(body[index])
-            let second = UInt16(body[index + 1])
-            return isBigEndian ? first << 8 | second : second << 8 | first
+        let text = Array(body.dropFirst(hasByteOrderMark ? 2 : 0))
+        return TextConverter.convert(text, from: isBigEndian ? "UTF-16BE" : "UTF-16LE").map {
+            Layer(kind: .utf16, contents: $0)
         }
-        return String(validating: units, as: UTF16.self).map { Layer(kind: .utf16, contents: Array($0.utf8)) }
     }
 
-    /// The characters from 0x80 to 0x9F in Windows-1252. ISO 8859-1 has only control characters there.
-    private static let windows1252Characters = Array(
-        "\u{20AC}\u{81}\u{201A}\u{192}\u{201E}\u{2026}\u{2020}\u{2021}\u{2C6}\u{2030}\u{160}\u{2039}\u{152}\u{8D}\u{17D}\u{8F}\u{90}\u{2018}\u{2019}\u{201C}\u{201D}\u{2022}\u{2013}\u{2014}\u{2DC}\u{2122}\u{161}\u{203A}\u{153}\u{9D}\u{17E}\u{178}"
-            .unicodeScalars)
-
     private static func windows1252(_ body: [UInt8]) -> Layer? {
-        guard body.first(where: { $0 > 0x20 }) == UInt8(ascii: "{") else { return nil }
-        var text = String.UnicodeScalarView()
-        for byte in body {
-            text.append(0x80...0x9F ~= byte ? windows1252Characters[Int(byte) - 0x80] : Unicode.Scalar(byte))
-        }
-        let contents = Array(String(text).utf8)
-        return (try? JSON.parse(contents)) == nil ? nil : Layer(kind: .windows1252, contents: contents)
+        guard body.first(where: { $0 > 0x20 }) == UInt8(ascii: "{"),
+            let contents = TextConverter.convert(body, from: "CP1252"),
+            (try? JSON.parse(contents)) != nil
+        else { return nil }
+        return Layer(kind: .windows1252, contents: contents)
     }
 }

@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 @_spi(_Unicode) import Swift
 
 /// Unicode normalisation and tolerant comparison of text.
@@ -97,12 +99,5 @@ package enum Text {
 
 extension String {
     /// The string for use in a URL (RFC 3986), with every byte except the unreserved characters percent-encoded.
-    public var percentEncoded: String {
-        utf8.reduce(into: "") { text, byte in
-            let character = Character(UnicodeScalar(byte))
-            let isPlain = byte < 0x80 && (character.isLetter || character.isNumber || "-._~".contains(character))
-            text +=
-                isPlain ? String(character) : (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-        }
-    }
+    public var percentEncoded: String { Percent.encode(self, keeping: "-._~") }
 }

@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 /// The parts of a server's URL: `scheme://[user[:password]@]host[:port][/path][?options]`.
 ///
 /// Unlike Foundation's `URL`, this parser accepts some unescaped characters in a password, and its errors never quote
@@ -66,17 +68,11 @@ public struct ServerURL: Sendable {
     /// Decodes percent-encoded text.
     /// - Throws: ``Invalid`` if an escape is malformed or is `%00`, or if the result is not valid UTF-8.
     public static func decoded(_ text: Substring) throws(Invalid) -> String {
-        var bytes: [UInt8] = []
-        var rest = text.utf8
-        while let byte = rest.popFirst() {
-            if byte != UInt8(ascii: "%") {
-                bytes.append(byte)
-                continue
-            }
-            guard let high = hexadecimal(rest.popFirst()), let low = hexadecimal(rest.popFirst()), high + low > 0
-            else { throw Invalid("a % must be followed by two hexadecimal digits, not 00 (%25 is a %)") }
-            bytes.append(high << 4 | low)
-        }
+        let bytes = Percent.decode(text.utf8)
+        // Each valid escape makes the text two bytes shorter.
+        guard bytes.count == text.utf8.count - 2 * text.utf8.count(where: { $0 == UInt8(ascii: "%") }),
+            !bytes.contains(0)
+        else { throw Invalid("a % must be followed by two hexadecimal digits, not 00 (%25 is a %)") }
         guard let decoded = String(validating: bytes, as: UTF8.self) else {
             throw Invalid("percent-encoded characters must be UTF-8 (%25 is a %)")
         }
@@ -117,10 +113,6 @@ public struct ServerURL: Sendable {
             throw Invalid("the port must be a number from 1 to 65535 (put an IPv6 address in brackets)")
         }
         return (String(host), number)
-    }
-
-    private static func hexadecimal(_ digit: UInt8?) -> UInt8? {
-        digit.flatMap { Character(UnicodeScalar($0)).hexDigitValue }.map(UInt8.init)
     }
 }
 

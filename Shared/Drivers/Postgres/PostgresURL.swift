@@ -1,5 +1,6 @@
 import CarameloCLibPQ
 import CarameloConnections
+import CarameloEncodings
 
 extension PostgresConnection {
     /// Describes what is wrong with a connection URL, without quoting any secret; `nil` if the URL is valid.
@@ -83,16 +84,7 @@ struct PostgresURL {
 
     /// Percent-encodes spaces, control characters and the characters in `others`. libpq 18 refuses unescaped spaces.
     private static func escaped(_ text: Substring, _ others: String) -> String {
-        let digits = Array("0123456789ABCDEF")
-        var bytes: [UInt8] = []
-        for byte in text.utf8 {
-            if byte <= 0x20 || byte == 0x7F || others.utf8.contains(byte) {
-                bytes += Array("%\(digits[Int(byte >> 4)])\(digits[Int(byte & 15)])".utf8)
-            } else {
-                bytes.append(byte)
-            }
-        }
-        return String(decoding: bytes, as: UTF8.self)
+        Percent.encode(text) { $0 > 0x20 && $0 != 0x7F && !others.utf8.contains($0) }
     }
 
     /// Removes the quoted text at the end of a libpq message, because that text may contain a password.

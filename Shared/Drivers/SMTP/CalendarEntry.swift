@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 /// An iCalendar event (RFC 5545) that its organizer publishes or cancels (RFC 5546, sections 3.2.1 and 3.2.5).
 ///
 /// The event is not an invitation, so calendars do not ask for a reply.
@@ -82,12 +84,7 @@ package struct CalendarEntry: Sendable, Equatable {
 
     /// Percent-encodes an address for a `mailto` URI (RFC 6068).
     private static func inURI(_ address: MailAddress) -> String {
-        let parts = address.description.utf8.map { byte in
-            let character = Character(UnicodeScalar(byte))
-            let isPlain = byte < 0x80 && (character.isLetter || character.isNumber || "@.-_+".contains(character))
-            return isPlain ? String(character) : "%" + QuotedPrintable.hexadecimal(byte)
-        }
-        return parts.joined()
+        Percent.encode(address.description, keeping: "@.-_+")
     }
 
     /// Folds a long line between two code points, and appends the line ending.

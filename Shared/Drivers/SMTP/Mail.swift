@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 /// A mail to one recipient, as plain text and as HTML (RFC 5322, RFC 2045).
 package struct Mail: Sendable {
     package let from: Mailbox
@@ -82,27 +84,14 @@ package struct Mail: Sendable {
     /// Letters, digits, `_`, `-` and single inner dots are kept. Everything else is percent-encoded, including dots
     /// that RFC 5322 does not allow, so that different ids stay different.
     var messageID: String {
-        var localPart = ""
-        var allowsDot = false
-        for (index, byte) in id.utf8.enumerated() {
-            let isKept =
-                switch byte {
-                case UInt8(ascii: "."): allowsDot && index < id.utf8.count - 1
-                case UInt8(ascii: "_"), UInt8(ascii: "-"): true
-                default: Self.isAlphanumeric(byte)
-                }
-            localPart += isKept ? String(UnicodeScalar(byte)) : "%" + QuotedPrintable.hexadecimal(byte)
-            allowsDot = isKept && byte != UInt8(ascii: ".")
+        var (remaining, allowsDot) = (id.utf8.count, false)
+        let localPart = Percent.encode(id) { byte in
+            remaining -= 1
+            let isDot = byte == UInt8(ascii: ".")
+            let isKept = isDot ? allowsDot && remaining > 0 : Percent.isAlphanumeric(byte) || "_-".utf8.contains(byte)
+            allowsDot = isKept && !isDot
+            return isKept
         }
         return "<\(localPart)@\(from.address.domain)>"
-    }
-
-    private static func isAlphanumeric(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "a")...UInt8(ascii: "z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"):
-            true
-        default: false
-        }
     }
 }

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloEncodings
 import CarameloHTML
 
 /// The fields of a URL's query or of a submitted form, in order.
@@ -71,16 +72,6 @@ package struct Form: Sendable, ExpressibleByDictionaryLiteral {
     package var hiddenFields: HTML { HTML(fields.map { hidden($0.name, $0.value) }) }
 
     private static func decoded(_ text: some Collection<UInt8>) -> String {
-        let text = text.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
-        let parts = text.split(separator: UInt8(ascii: "%"), omittingEmptySubsequences: false)
-        var bytes = Array(parts[0])
-        for part in parts.dropFirst() {
-            if part.count >= 2, let byte = Hex.bytes(part.prefix(2))?.first {
-                bytes += [byte] + part.dropFirst(2)
-            } else {
-                bytes += [UInt8(ascii: "%")] + part
-            }
-        }
-        return String(decoding: bytes, as: UTF8.self)
+        String(decoding: Percent.decode(text, isForm: true), as: UTF8.self)
     }
 }

@@ -1,5 +1,5 @@
-import CarameloCZlib
 import CarameloContract
+import CarameloZlib
 
 /// Removes envelopes and encodings from a message body; see ``Packaging``.
 package enum Unpacking {
@@ -40,8 +40,7 @@ package enum Unpacking {
             if let contents = layer.contents {
                 body = contents
             } else {
-                // 15 is the largest window size. Adding 32 makes zlib detect gzip or deflate from the header.
-                guard let contents = try inflate(body, windowBits: 15 + 32) else {
+                guard let contents = try inflate(body, .gzipOrZlib) else {
                     throw Failure(description: "the body \(layer.kind), but is damaged or truncated")
                 }
                 body = contents
@@ -57,29 +56,16 @@ package enum Unpacking {
     /// Decompresses raw deflate data, which has no header. It is recognised only by decompressing to a JSON object.
     private static func inflateRaw(_ body: [UInt8]) -> [UInt8]? {
         guard !body.isEmpty, String(validating: body, as: UTF8.self) == nil,
-            let contents = try? inflate(body, windowBits: -15), (try? JSON.object(contents)) != nil
+            let contents = try? inflate(body, .rawDeflate), (try? JSON.object(contents)) != nil
         else { return nil }
         return contents
     }
 
     /// Decompresses up to the maximum message size.
     /// - Returns: `nil` if the data is damaged or truncated.
-    private static func inflate(_ body: [UInt8], windowBits: Int32) throws(Failure) -> [UInt8]? {
-        var stream = z_stream()
-        guard caramelo_inflate_init(&stream, windowBits) == Z_OK else { return nil }
-        defer { inflateEnd(&stream) }
-        var input = body
-        var output = [UInt8](repeating: 0, count: Contract.maximumBodySize + 1)
-        let status = input.withUnsafeMutableBufferPointer { input in
-            output.withUnsafeMutableBufferPointer { output in
-                stream.next_in = input.baseAddress
-                stream.avail_in = UInt32(input.count)
-                stream.next_out = output.baseAddress
-                stream.avail_out = UInt32(output.count)
-                return CarameloCZlib.inflate(&stream, Z_FINISH)
-            }
-        }
-        if stream.avail_out == 0 { throw tooLarge }
-        return status == Z_STREAM_END ? Array(output.dropLast(Int(stream.avail_out))) : nil
+    private static func inflate(_ body: [UInt8], _ format: Inflation.Format) throws(Failure) -> [UInt8]? {
+        let result = Inflation(of: body, format: format, limit: Contract.maximumBodySize + 1)
+        if result.contents.count > Contract.maximumBodySize { throw tooLarge }
+        return result.isComplete ? result.contents : nil
     }
 }

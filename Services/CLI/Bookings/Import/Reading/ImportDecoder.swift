@@ -1,3 +1,4 @@
+import CarameloEncodings
 import CarameloLanguages
 
 /// Converts a text into UTF-8 with `\n` as its line ending.
@@ -38,7 +39,7 @@ struct ImportDecoder {
         markLength = max(0, markLength - piece.count)
         let converted = converter.convert(bytes)
         rest = bytes.suffix(converted.left)
-        let text = withPlainLineEnds(converted.utf8)
+        let text = withPlainLineEnds(converted.text)
         // No list contains NUL, but UTF-16 that is read as another encoding does.
         let valid = text.prefix { $0 != 0 }
         line += valid.count { $0 == Self.newline }

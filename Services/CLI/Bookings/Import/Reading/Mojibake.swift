@@ -1,3 +1,5 @@
+import CarameloEncodings
+
 extension TableRow {
     /// Restores the cells that a program has garbled by reading UTF-8 as Windows-1252.
     mutating func repairGarbledText() {
@@ -10,10 +12,6 @@ extension TableRow {
 }
 
 extension String {
-    /// The characters of Windows-1252 from 0x80 to 0x9F. Every other byte equals its Unicode code point.
-    private static let windowsCharacters = Array(
-        "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ".unicodeScalars)
-
     /// The text as it was before a program read its UTF-8 as Windows-1252: `MartÃ­n` is `Martín`.
     ///
     /// Other text is returned unchanged, because its bytes in Windows-1252 are not valid UTF-8.
@@ -21,8 +19,10 @@ extension String {
         guard mayBeGarbled else { return self }
         var bytes: [UInt8] = []
         for scalar in unicodeScalars {
+            // Windows maps its five unassigned bytes to the control characters of the same number, which iconv refuses.
             let byte =
-                UInt8(exactly: scalar.value) ?? Self.windowsCharacters.firstIndex(of: scalar).map { UInt8(0x80 + $0) }
+                UInt8(exactly: scalar.value)
+                ?? TextConverter.convert(Array(scalar.utf8), from: "UTF-8", to: "CP1252")?.first
             guard let byte else { return self }
             bytes.append(byte)
         }

@@ -1,26 +1,31 @@
 import Glibc
 
-/// Converts text from an encoding to UTF-8, using glibc's iconv.
-final class TextConverter {
+/// Converts text between two encodings, using glibc's iconv.
+package final class TextConverter {
     private let handle: iconv_t
 
-    init?(from encoding: String) {
-        guard let handle = iconv_open("UTF-8", encoding), Int(bitPattern: handle) != -1 else { return nil }
+    package init?(from source: String, to target: String = "UTF-8") {
+        guard let handle = iconv_open(target, source), Int(bitPattern: handle) != -1 else { return nil }
         self.handle = handle
     }
 
     deinit { iconv_close(handle) }
 
+    /// Converts a whole text; nil if it has a character that is invalid, or that the target encoding lacks.
+    package static func convert(_ bytes: [UInt8], from source: String, to target: String = "UTF-8") -> [UInt8]? {
+        TextConverter(from: source, to: target).map { $0.convert(bytes) }.flatMap { $0.left == 0 ? $0.text : nil }
+    }
+
     /// Converts the bytes up to the first invalid or incomplete character.
     /// - Returns: the converted text, the number of bytes that are left, and whether those begin with an invalid
     ///   character.
-    func convert(_ bytes: [UInt8]) -> (utf8: [UInt8], left: Int, isInvalid: Bool) {
+    package func convert(_ bytes: [UInt8]) -> (text: [UInt8], left: Int, isInvalid: Bool) {
         if bytes.isEmpty { return ([], 0, false) }
         var input = bytes
         var left = input.count
         var isInvalid = false
         // One byte becomes at most three, as the euro sign (0x80) does.
-        let utf8 = [UInt8](unsafeUninitializedCapacity: left * 3 + 16) { output, initialized in
+        let text = [UInt8](unsafeUninitializedCapacity: left * 3 + 16) { output, initialized in
             input.withUnsafeMutableBytes { source in
                 var from = source.baseAddress?.assumingMemoryBound(to: CChar.self)
                 var to = UnsafeMutableRawPointer(output.baseAddress)?.assumingMemoryBound(to: CChar.self)
@@ -29,6 +34,6 @@ final class TextConverter {
                 initialized = output.count - room
             }
         }
-        return (utf8, left, isInvalid)
+        return (text, left, isInvalid)
     }
 }
