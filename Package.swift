@@ -156,7 +156,7 @@ let package = Package(
         shared("Presentation/Languages", ["CarameloContract", "CarameloTime"]),
         shared("Presentation/HTML", ["CarameloContract", "CarameloLanguages"]),
         shared(
-            "Presentation/Health",
+            "Health",
             ["CarameloClient", "CarameloContract", "CarameloHTML", "CarameloLanguages", "CarameloLocking"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared("Presentation/Ledger", ["CarameloContract", "CarameloLanguages", "CarameloTime", "CarameloWorkbook"]),
