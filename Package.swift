@@ -124,7 +124,7 @@ let package = Package(
 
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Locking"),
-        shared("Tools/Random"),
+        shared("Random"),
         shared("Encodings"),
         shared("Drivers/Connections", ["CarameloCCrypto", "CarameloEncodings", "CarameloLocking"]),
         shared("Drivers/Zlib", ["CarameloCZlib"]),
@@ -221,12 +221,14 @@ let package = Package(
 
 // MARK: Tools and tests
 
+let experiments = shared(
+    "Experiments",
+    ["CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloHTML", arguments, signals])
 let harness = support(
     "Shared/Tools/Harness",
     [
-        "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-        "CarameloCGlibc", "CarameloHTML", "CarameloHTTP", "CarameloLanguages", "CarameloPostgres", "CarameloRuntime",
-        arguments, signals,
+        "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", "CarameloCGlibc",
+        "CarameloExperiments", "CarameloHTTP", "CarameloPostgres", "CarameloRuntime",
     ])
 let demo = tool(
     "caramelo-demo", in: "Shared/Tools/Demo",
@@ -242,13 +244,29 @@ let chaos = [
     support("Services/CLI/Chaos/Model"),
     support(
         "Services/CLI/Chaos/Checking",
-        ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloHarness", "CarameloRandom"]),
+        [
+            "CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloExperiments",
+            "CarameloRandom",
+        ]),
+    support(
+        "Services/CLI/Chaos/Verifier",
+        [
+            "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
+            "CarameloExperiments", "CarameloHealth", "CarameloHTML", "CarameloLanguages", "CarameloModel",
+            "CarameloRandom", arguments,
+        ]),
     tool(
         "caramelo-chaos", in: "Services/CLI/Chaos/Command",
         [
+            "CarameloClient", "CarameloCommandLine", "CarameloExperiments", "CarameloLanguages", "CarameloVerifier",
+            arguments,
+        ]),
+    tool(
+        "caramelo-faults", in: "Shared/Tools/Faults",
+        [
             "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
-            "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
-            "CarameloHarness", "CarameloHTML", "CarameloRandom", arguments,
+            "CarameloHarness", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRandom",
+            "CarameloRuntime", "CarameloVerifier", arguments,
         ]),
 ]
 
@@ -319,10 +337,10 @@ let otherTests = [
         "Model", in: "System",
         ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
     tests(
-        "Chaos", in: "System", of: "caramelo-chaos",
+        "Chaos", in: "System", of: "caramelo-faults",
         [
             "CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloHealth", "CarameloHTML", "CarameloModel",
-            "CarameloSupport",
+            "CarameloSupport", "CarameloVerifier",
         ]),
     tests("Bench", in: "System", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
     tests(
@@ -357,17 +375,18 @@ func brokenServices() -> [Target] {
 
 // SwiftPM builds either one product or all targets, and links all tests into one program. `./dev` therefore selects the
 // targets that a command needs besides the services and `bookings`.
-let usualTargets = [harness, demo, bench] + chaos + editTests + otherTests
+let usualTargets = [experiments, harness, demo, bench] + chaos + editTests + otherTests
 switch Context.environment["CARAMELO_TARGETS"] {
 case "services": break
 case "demo": package.targets += [demo]
-case "products": package.targets += [harness] + chaos
-case "bench": package.targets += [harness, bench] + chaos
-case "edit": package.targets += [harness] + editTests
+case "products": package.targets += [experiments, harness] + chaos
+case "bench": package.targets += [experiments, harness, bench] + chaos
+case "edit": package.targets += [experiments, harness] + editTests
 case "fuzz": package.targets += [fuzzer()]
 case "drivers":
     let names = ["Connections", "AMQP", "Postgres", "Redis", "SMTP", "Runtime", "Smoke"].map { $0 + "Tests" }
-    package.targets += [harness] + (editTests + otherTests).filter { $0.type == .regular || names.contains($0.name) }
+    package.targets +=
+        [experiments, harness] + (editTests + otherTests).filter { $0.type == .regular || names.contains($0.name) }
     // The other tests of that folder would need `bookings` and its modules.
     let workbook = tests("Bookings", of: "CarameloWorkbook", ["CarameloCWorkbook", "CarameloContract"])
     workbook.sources = ["SampleWorkbook.swift", "WorkbookTests.swift"]

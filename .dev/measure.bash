@@ -6,10 +6,11 @@ chaos_command() {
     step "Building ($configuration)"
     CARAMELO_TARGETS=products run compile -c "$configuration"
     export CARAMELO_TEST_BINARIES=$root/.build/$configuration
-    if has_option '--help|-h|--amqp-url' "$@"; then
+    if has_option --amqp-url "$@"; then
         # It replaces this script: after Ctrl-C it still cancels its bookings there, and takes the time it needs.
         exec "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"
     fi
+    if has_option '--help|-h' "$@"; then exec "$CARAMELO_TEST_BINARIES/caramelo-faults" "$@"; fi
     take_folder "$folder"
     CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder run chaos "$@" || status=$?
     if ((status != 0 && status != 2)); then keep_logs "$folder"; fi

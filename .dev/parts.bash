@@ -31,7 +31,7 @@ with_all_tests() {
 
 # --- Chaos -----------------------------------------------------------------------------------------------------------
 
-run_verifier() { "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"; }
+run_verifier() { "$CARAMELO_TEST_BINARIES/caramelo-faults" "$@"; }
 
 # A valid run with few commands, as after a calibration on a busy machine, meets too few faults, and counts as skipped.
 readonly MIN_CHAOS_COMMANDS=500 MIN_CHAOS_RATE=10

@@ -41,6 +41,6 @@ test_shipped() {
     rm -rf "$folder"
     dpkg-deb --extract "$release_files"/*.deb "$folder" &&
         Shared/Tools/Servers/with-libraries "$1" "$CARAMELO_TEST_BINARIES" \
-            "$folder"/usr/{bin/{bookings,caramelo-chaos},libexec/caramelo/*} &&
+            "$folder"/usr/{bin/{bookings,caramelo-chaos},libexec/caramelo/*} "$root/.build/release/caramelo-faults" &&
         with_servers swift_tests "$BAD_INPUT_TESTS" && chaos "${SHORT_CHAOS[@]}" && rm -rf "$folder"
 }

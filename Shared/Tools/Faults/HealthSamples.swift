@@ -1,4 +1,5 @@
 import CarameloHarness
+import CarameloVerifier
 import Foundation
 
 /// Samples of `bookings health` during a run, each with the progress that the probe had seen at that time. They show

@@ -4,6 +4,7 @@ import CarameloHarness
 import CarameloLanguages
 import CarameloLocking
 import CarameloModel
+import CarameloVerifier
 import Foundation
 
 /// A run that starts its own servers and services, and can therefore inject faults.
@@ -27,7 +28,7 @@ struct PrivateRun {
 
     func run() async throws -> Verdict {
         guard !TestEnvironment.serversScript.isEmpty else {
-            throw TestFailure("use --amqp-url to test an installation, or ./dev chaos in a source checkout")
+            throw TestFailure("start this program with ./dev chaos")
         }
         log.line("Starting servers and \(setup.replicas) of every service")
         // Proxies use a lot of processor time, so only the routes that network faults need get a proxy.
@@ -99,7 +100,8 @@ struct PrivateRun {
         }
         await session.close()
         await stored.close()
-        var verdict = Verdict(setup: setup, counts: checker.counts, findings: checker.findings)
+        var verdict = Verdict(setup: setup)
+        (verdict.counts, verdict.findings) = (checker.counts, checker.findings)
         verdict.counts.lettersShown = await letters.listed.count
         verdict.counts.lettersDiscarded = await letters.discards.values.reduce(0, +)
         verdict.findings += lost.map { .init(kind: $0.kind.rawValue, subject: $0.subject, problem: $0.problem) }

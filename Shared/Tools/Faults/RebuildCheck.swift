@@ -1,4 +1,5 @@
 import CarameloChecking
+import CarameloVerifier
 
 /// Finds rebuilds of the statistics that no fault justifies. With years of bookings, a rebuild takes minutes of CPU
 /// time, just when the backlogs of an outage must drain.

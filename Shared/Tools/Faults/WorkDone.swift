@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloContract
+import CarameloVerifier
 
 /// A snapshot of how much work the services have been given, and how much completed work the probe has seen.
 struct WorkDone: Sendable {

@@ -1,4 +1,4 @@
-"""Runs caramelo-chaos with the broken services of Tests/Fakes/Broken. It must name each of their faults."""
+"""Runs caramelo-faults with the broken services of Tests/Fakes/Broken. It must name each of their faults."""
 
 import json
 import os
@@ -20,7 +20,7 @@ def find_errors(request, binaries, scratch):
         folder = Path(tempfile.mkdtemp(prefix="broken-", dir=scratch))
         folder.chmod(0o755)
         env = os.environ | {"CARAMELO_TEST_FOLDER": folder, "CARAMELO_TEST_BINARIES": binaries, "CARAMELO_TEST_SERVERS": SCRIPT}
-        done = run(binaries / "caramelo-chaos", "--seed", "1", "--patience", "5", "--rate", "200", "--report", folder,
+        done = run(binaries / "caramelo-faults", "--seed", "1", "--patience", "5", "--rate", "200", "--report", folder,
                    *options, *request.param, env=env, cwd=ROOT, timeout=None)
         (folder / "run.log").write_text(done.stdout + done.stderr)
         assert done.returncode == 1, done.stdout + done.stderr

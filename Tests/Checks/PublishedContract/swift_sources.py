@@ -6,7 +6,7 @@ import re
 from harness import ROOT
 
 # These have names and codes of their own, which are no part of the contract.
-TOOLS = (ROOT / "Shared" / "Tools", ROOT / "Services" / "CLI" / "Chaos")
+TOOLS = (ROOT / "Shared" / "Tools", ROOT / "Shared" / "Experiments", ROOT / "Services" / "CLI" / "Chaos")
 
 
 @functools.cache

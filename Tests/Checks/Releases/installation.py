@@ -21,7 +21,7 @@ def installation_for_scripts(servers: Servers, binaries: Path, recording: str | 
         installation.env.update(
             LC_ALL="C.UTF-8", USER="ana", HANG=str(HANG), NO_BROKER=f"amqp://127.0.0.1:{nobody.getsockname()[1]}/",
             HTTP_HOST="127.0.0.1", HTTP_PORT="0", LOG_FORMAT="json",
-            # For the private servers of caramelo-chaos.
+            # For the private servers of caramelo-faults.
             CARAMELO_TEST_SERVERS=str(SCRIPT), CARAMELO_TEST_BINARIES=str(binaries), CARAMELO_TEST_FOLDER=str(installation.folder),
             # Else recorded letters would be deleted some day.
             DEAD_LETTER_RETENTION="36500")

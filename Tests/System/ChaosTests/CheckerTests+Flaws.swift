@@ -3,7 +3,8 @@ import CarameloChecking
 import CarameloContract
 import CarameloModel
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 extension CheckerTests {
     static let flaws: [Flaw] = stored + published + counted + deadLetters

@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloModel
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: checker")
 struct CheckerTests {

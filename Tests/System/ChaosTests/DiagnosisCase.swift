@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloHarness
 import Foundation
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 /// A fault or a harmless operation, with the incidents that health must show for it.
 struct DiagnosisCase: Sendable {

@@ -5,7 +5,8 @@ import CarameloLanguages
 import Foundation
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 /// `CARAMELO_TEST_DIAGNOSIS` is `quick`, `all`, or the names of cases separated by commas.
 private let selection = TestEnvironment.value("DIAGNOSIS")

@@ -1,6 +1,7 @@
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: health checks compared with progress")
 struct HealthSampleTests {

@@ -1,7 +1,8 @@
 import CarameloModel
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: times of outcomes and updates")
 struct OutcomeTimeTests {

@@ -3,7 +3,8 @@ import Foundation
 import Synchronization
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: network faults of the proxy", .serialized)
 struct ProxyTests {

@@ -3,7 +3,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: report")
 struct ReportTests {
@@ -140,10 +141,9 @@ struct ReportTests {
         #expect(verdict().setup.commandLine == start + " --replicas 2 --faults kill,redis-wiped")
         let calm = verdict { $0.setup.faults = [] }
         #expect(calm.setup.commandLine == start + " --replicas 2 --faults none")
-        let all = verdict { $0.setup.faults = Fault.allCases.map(\.rawValue) }
-        #expect(all.setup.commandLine == start + " --replicas 2")
         let elsewhere = verdict { $0.setup.deployment = "amqp://host/a'b" }
-        #expect(elsewhere.setup.commandLine == start + #" --amqp-url 'amqp://host/a'\''b' --yes"#)
+        let shipped = start.replacing("./dev chaos", with: "caramelo-chaos")
+        #expect(elsewhere.setup.commandLine == shipped + #" --amqp-url 'amqp://host/a'\''b' --yes"#)
     }
 
     @Test("shows how long replicas took to be replaced")

@@ -4,7 +4,8 @@ import CarameloContract
 import CarameloModel
 import Foundation
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 /// A correct synthetic run of a few commands, to which tests add errors.
 ///

@@ -2,7 +2,8 @@ import CarameloChecking
 import CarameloModel
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: refusals that have become dead letters")
 struct UndeliveredRefusalTests {

@@ -3,7 +3,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-@testable import caramelo_chaos
+@testable import CarameloVerifier
+@testable import caramelo_faults
 
 @Suite("Chaos: waits of bookings")
 struct WaitsTests {

@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import CarameloLocking
 import CarameloModel
 import Foundation

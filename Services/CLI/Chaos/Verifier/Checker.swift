@@ -4,9 +4,9 @@ import CarameloModel
 
 /// Checks a run, given its history and observations. The checker does not query the system, so tests can give it
 /// synthetic histories.
-struct Checker {
-    private(set) var findings: [Verdict.Finding] = []
-    private(set) var counts = Verdict.Counts()
+package struct Checker {
+    package private(set) var findings: [Verdict.Finding] = []
+    package private(set) var counts = Verdict.Counts()
     private(set) var oracle: Oracle
 
     /// The events that the probe listens to. The others are internal to the services.

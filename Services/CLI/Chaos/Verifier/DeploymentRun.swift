@@ -1,23 +1,30 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import CarameloLocking
 import CarameloModel
 import Foundation
 
 /// A run against an existing installation. It books its own test destinations, injects no faults, and cancels all its
 /// bookings at the end.
-struct DeploymentRun {
+package struct DeploymentRun {
     let setup: Verdict.Setup
     let amqpURL: String
     let log: ProgressLog
     /// How long to wait for missing effects at the end.
     let timeout: Duration
     /// An action that runs concurrently with the load.
-    var meanwhile: @Sendable (Session) async throws -> Void = { _ in }
+    let meanwhile: @Sendable (Session) async throws -> Void
 
-    func run() async throws -> Verdict {
+    package init(
+        setup: Verdict.Setup, amqpURL: String, log: ProgressLog, timeout: Duration,
+        meanwhile: @escaping @Sendable (Session) async throws -> Void = { _ in }
+    ) {
+        (self.setup, self.amqpURL, self.log, self.timeout, self.meanwhile) = (setup, amqpURL, log, timeout, meanwhile)
+    }
+
+    package func run() async throws -> Verdict {
         // The prefix is random, because the request ids must differ from the ids of other publishers and of earlier
         // runs.
         let prefix = "\(Contract.testPrefix)\(UInt32.random(in: .min ... .max))"

@@ -6,11 +6,11 @@ import CarameloRandom
 ///
 /// The commands use their own destinations, flights and e-mail addresses, and ``setup()`` creates the destinations and
 /// flights. The possible results of each command are therefore known, whatever the order of execution.
-struct Generator: Sendable {
+package struct Generator: Sendable {
     /// The number of commands.
     let count: Int
     /// The prefix of all ids, destinations, flights and addresses.
-    let prefix: String
+    package let prefix: String
     /// Whether some commands are meant to become dead letters. It is false for rollouts and for runs against an
     /// existing installation, which also have no records, groups or flight cancellations.
     let hasDeadLetters: Bool
@@ -45,22 +45,22 @@ struct Generator: Sendable {
     // MARK: Destinations and flights
 
     /// Destinations whose fares never change.
-    var destinations: [String] { (1...5).map { Self.destination($0, prefix) } }
+    package var destinations: [String] { (1...5).map { Self.destination($0, prefix) } }
     private static func destination(_ number: Int, _ prefix: String) -> String { "\(prefix) Isla \(number)" }
     /// The destination of the chains' bookings.
     var destinationOfChains: String { Self.destination(3, prefix) }
     /// The flights between which the chains' bookings move.
-    var flightsOfChains: [FlightChange] { chains.flights }
+    package var flightsOfChains: [FlightChange] { chains.flights }
     /// The destination of the trips.
     var destinationOfTrips: String { "\(prefix) Isla de viajes" }
     /// A destination whose fare grows with every revision.
     var changingDestination: String { "\(prefix) Isla variable" }
     /// A destination that has no flights, and whose fare also changes.
-    var destinationWithoutFlights: String { "\(prefix) Isla sin vuelos" }
+    package var destinationWithoutFlights: String { "\(prefix) Isla sin vuelos" }
     /// A flight to ``changingDestination``, with seats for everyone.
     var flightToChanging: String { "\(prefix)-C" }
     /// Flights with seats for everyone.
-    var roomyFlights: [String] { (1...5).map { "\(prefix)-R\($0)" } }
+    package var roomyFlights: [String] { (1...5).map { "\(prefix)-R\($0)" } }
     /// Flights with few seats. The requests compete for one of these flights at a time.
     var scarceFlights: [String] { (0...count / 400).map { "\(prefix)-S\($0)" } }
     /// A flight that gets more seats with every revision.
@@ -73,7 +73,7 @@ struct Generator: Sendable {
     /// The number of customers: few enough that each books several times.
     var addresses: Int { max(20, count / 30) }
     /// The e-mail address of a customer, numbered from 1.
-    func address(_ number: Int) -> String { "p\(number).\(prefix)@example.com" }
+    package func address(_ number: Int) -> String { "p\(number).\(prefix)@example.com" }
     /// A destination that is never registered.
     var unknownDestination: String { "Nowhere \(prefix)" }
     /// The destination of all records. It is never registered either.

@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloClient
-import CarameloHarness
+import CarameloExperiments
 import CarameloHealth
 import CarameloLanguages
 import CarameloLocking

@@ -2,7 +2,7 @@ import CarameloChecking
 import CarameloModel
 
 /// The commands that a run has sent, with their confirms and replies.
-struct History: Sendable {
+package struct History: Sendable {
     struct Entry: Sendable {
         var planned: PlannedCommand
         /// Whether the command was confirmed by the broker or received a reply. Otherwise it may or may not have
@@ -27,7 +27,7 @@ struct History: Sendable {
     /// A time after the last command had taken effect.
     var ends = 0
     /// The rules by which the services decided the commands.
-    var rules = Rules()
+    package var rules = Rules()
     /// Whether faults may have kept replies from being delivered.
     var mayLoseReplies = false
     /// The commands of the setup, step by step.

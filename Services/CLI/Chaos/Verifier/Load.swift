@@ -1,13 +1,13 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import CarameloLocking
 import CarameloModel
 import Foundation
 
 /// Sends the generated commands at a steady rate, and records their confirms and replies.
-final class Load: Sendable {
+package final class Load: Sendable {
     /// The time limit for a confirm or a reply, after which the command's result counts as unknown. Changes of
     /// destinations and flights have a longer limit, because the expected results of later commands depend on them.
     private static func replyTimeout(with planned: PlannedCommand) -> Duration {
@@ -52,12 +52,12 @@ final class Load: Sendable {
         self.latencies = latencies
     }
 
-    var sent: Int { state.withLock { $0.sent } }
+    package var sent: Int { state.withLock { $0.sent } }
     /// The number of commands sent before the load was complete. Later commands are excluded, because they include no
     /// new bookings.
-    var sentAtRate: Int { state.withLock(\.sentAtRate) }
-    var isComplete: Bool { state.withLock(\.isComplete) }
-    var confirmed: Int { state.withLock { $0.entries.count(where: \.isAcknowledged) } }
+    package var sentAtRate: Int { state.withLock(\.sentAtRate) }
+    package var isComplete: Bool { state.withLock(\.isComplete) }
+    package var confirmed: Int { state.withLock { $0.entries.count(where: \.isAcknowledged) } }
 
     /// Sends the commands that the load depends on, all at once.
     func setUp(_ commands: [PlannedCommand]) async throws -> [History.Entry] {
@@ -101,7 +101,7 @@ final class Load: Sendable {
 
     /// Stops generating commands. The commands that were already generated are still sent.
     /// - Returns: false if all commands had already been generated.
-    func stopGenerating() -> Bool {
+    package func stopGenerating() -> Bool {
         state.withLock { state in
             defer { state.isComplete = true }
             return !state.isComplete
@@ -149,7 +149,7 @@ final class Load: Sendable {
     }
 
     /// Sends a command and adds it to the history.
-    func perform(_ planned: PlannedCommand) async {
+    package func perform(_ planned: PlannedCommand) async {
         state.withLock { state in
             state.sent += 1
             if !state.isComplete { state.sentAtRate += 1 }

@@ -2,9 +2,9 @@ import CarameloChecking
 import CarameloModel
 
 /// A generated command, with the options for sending it.
-struct PlannedCommand: Sendable, Hashable {
+package struct PlannedCommand: Sendable, Hashable {
     /// The names under which the report counts commands.
-    enum Kind: String, CaseIterable, Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
         case request = "booking.request"
         case invalid = "invalid request"
         case duplicate = "twin"
@@ -26,13 +26,20 @@ struct PlannedCommand: Sendable, Hashable {
     }
 
     /// The `message_id`, which stays the same when the command is published again.
-    var id: String
-    var kind: Kind
-    var command: Command
+    package var id: String
+    package var kind: Kind
+    package var command: Command
     /// Whether the message has a `reply_to`.
     var wantsReply = false
     /// A request id. The command is held back until that request's outcome has been published.
-    var after: String?
+    package var after: String?
     /// Whether the command waits only for the broker's confirm of the request in ``after``, instead of its outcome.
     var waitsOnlyForConfirm = false
+}
+
+extension PlannedCommand {
+    /// A command that requests no reply.
+    package init(_ kind: Kind, _ command: Command, id: String, after: String? = nil) {
+        self.init(id: id, kind: kind, command: command, after: after)
+    }
 }

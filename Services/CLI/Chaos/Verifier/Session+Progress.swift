@@ -1,5 +1,5 @@
 import CarameloChecking
-import CarameloHarness
+import CarameloExperiments
 import CarameloLanguages
 import CarameloLocking
 import CarameloModel
@@ -9,7 +9,7 @@ extension Session {
     /// is cancelled.
     /// - Parameter backlog: returns the number of waiting messages by queue, or nil while the broker does not respond.
     ///   Without it, the backlog comes from the health samples, which omit unacknowledged messages.
-    func watch(_ log: ProgressLog, backlog: (@Sendable () async -> [String: Int]?)? = nil) async {
+    package func watch(_ log: ProgressLog, backlog: (@Sendable () async -> [String: Int]?)? = nil) async {
         async let _ = healthWatch.run(setup.deployment == nil ? nil : log)
         var reported = 0
         var tick = 0

@@ -3,7 +3,7 @@ import CarameloChecking
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import CarameloLanguages
 import CarameloLocking
 import CarameloModel
@@ -11,33 +11,33 @@ import Foundation
 
 /// The components that every run needs: the generator, the clients that send its commands, and the probe and queries
 /// that observe the system.
-final class Session: Sendable {
-    let setup: Verdict.Setup
-    let generator: Generator
-    let timeline = TimelineRecorder()
+package final class Session: Sendable {
+    package let setup: Verdict.Setup
+    package let generator: Generator
+    package let timeline = TimelineRecorder()
     let latencies: Latencies
     let healthWatch: HealthWatch
-    let translator: Translator
-    let probe: Probe
+    package let translator: Translator
+    package let probe: Probe
     /// Nil if the login may not read `booking_outcomes`.
     let shopListeners: ShopListeners?
-    let load: Load
+    package let load: Load
     /// Nil in a run without checkouts.
     private let checkoutLoad: CheckoutLoad?
     /// Nil in a run without trips.
     private let tripLoad: TripLoad?
-    let observer: Observer
+    package let observer: Observer
     /// One client for each publisher.
     private let clients: [BookingClient]
     /// The client for messages that do not belong to a particular publisher.
-    var client: BookingClient { clients[0] }
+    package var client: BookingClient { clients[0] }
     private let queries: BookingClient
     /// How long to wait for missing effects.
-    let timeout: Duration
+    package let timeout: Duration
     /// When the last command of the load was due.
     let loadEnd = Locked(ContinuousClock.now)
     /// When the missing results count as lost, unless the services still make progress.
-    let deadline = Locked(ContinuousClock.now)
+    package let deadline = Locked(ContinuousClock.now)
 
     /// How long after the load an installation may take to become idle.
     var repairTime: Duration { timeout * 2.5 }
@@ -47,7 +47,7 @@ final class Session: Sendable {
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
     ///   - zone: the `REPORT_TIME_ZONE` to assume if the installation has not chosen one.
     ///   - scope: the kinds of chains that may be sent.
-    init(
+    package init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
         timeout: Duration = .seconds(120), scope: ChainMaker.Scope
     ) async throws {
@@ -88,7 +88,7 @@ final class Session: Sendable {
     }
 
     /// The destinations that the run registers, except the destinations that chains create.
-    var destinations: [String] {
+    package var destinations: [String] {
         generator.destinations
             + [generator.changingDestination, generator.destinationWithoutFlights, generator.destinationOfTrips]
             + (checkoutLoad.map { [$0.maker.destination] } ?? [])
@@ -99,7 +99,7 @@ final class Session: Sendable {
 
     /// The ids of the bookings that the run has requested.
     /// - Parameter onlyAcknowledged: whether to omit the requests that may not have arrived.
-    func requests(onlyAcknowledged: Bool = false) -> Set<String> {
+    package func requests(onlyAcknowledged: Bool = false) -> Set<String> {
         let chains = load.chains.sent.filter { $0.confirmed > 0 || !onlyAcknowledged }
         let commands = entries.filter { $0.isAcknowledged || !onlyAcknowledged }.map(\.planned.command)
         return Set(commands.flatMap(\.requestedBookings)).union(chains.requestIDs).union(trips.flatMap(\.requestIDs))
@@ -109,11 +109,11 @@ final class Session: Sendable {
     var trips: [Trip] { tripLoad?.sender.sent ?? [] }
 
     /// The prefix of the probe's queues.
-    static let queues = "caramelo-chaos"
+    package static let queues = "caramelo-chaos"
 
     /// Selects the queues that have pending work. It omits empty queues, the probe's queues, the streams, and
     /// the queues of the run's own health queries.
-    static func backlog(_ queues: [String: Int]) -> [String: Int] {
+    package static func backlog(_ queues: [String: Int]) -> [String: Int] {
         queues.filter { name, count in
             count > 0 && !name.hasPrefix(self.queues) && !Topology.isStorage(name)
                 && !name.hasSuffix(".health")
@@ -124,7 +124,7 @@ final class Session: Sendable {
 
     /// Creates the destinations and flights, sends the load while `meanwhile` runs, and finally sends the commands that
     /// were held back for an outcome.
-    func run(meanwhile: @Sendable () async throws -> Void) async throws -> History {
+    package func run(meanwhile: @Sendable () async throws -> Void) async throws -> History {
         var history = History()
         history.begins = Self.now
         var generator = generator
@@ -184,7 +184,7 @@ final class Session: Sendable {
 
     /// Checks the run. While there are findings, it observes and checks again until the timeout, because some effects
     /// may be late. The `oracle` argument is evaluated again after each observation.
-    func check(
+    package func check(
         _ history: History, after oracle: @autoclosure () -> Oracle, deleted: Set<String> = [], _ log: ProgressLog,
         observe: () async throws -> Observations
     ) async throws -> Checker {
@@ -212,7 +212,7 @@ final class Session: Sendable {
     }
 
     /// Queries the reports, flights, customers, destinations and ledgers of this run. The caller adds the bookings.
-    func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
+    package func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
         let names =
             destinations
             + (generator.hasDeadLetters ? [generator.unknownDestination, generator.recordDestination] : [])
@@ -250,7 +250,7 @@ final class Session: Sendable {
         tripLoad?.sender.stop()
     }
 
-    func close() async {
+    package func close() async {
         stopLoad()
         probe.stop()
         shopListeners?.stop()

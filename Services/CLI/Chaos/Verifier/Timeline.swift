@@ -1,7 +1,7 @@
 import CarameloLocking
 
 /// The rates, backlog and faults of a run over time, for the report's plot. Times are in seconds since the start.
-struct Timeline: Codable, Sendable {
+package struct Timeline: Codable, Sendable {
     struct Second: Codable, Sendable {
         /// Commands that the broker confirmed to the client.
         var confirmed = 0
@@ -13,11 +13,11 @@ struct Timeline: Codable, Sendable {
         var longestWait: Double?
     }
     /// A fault from its injection to its end. A kill has no length.
-    struct Span: Codable, Sendable {
+    package struct Span: Codable, Sendable {
         /// The fault's name, as given to `--faults`.
-        var fault: String
+        package var fault: String
         /// The affected part, such as `pricing` or `rabbitmq`.
-        var target: String
+        package var target: String
         var begins: Double
         var ends: Double
         /// The waits of the bookings that were requested during the fault; nil until the run is over.
@@ -29,7 +29,7 @@ struct Timeline: Codable, Sendable {
 
     var seconds: [Second] = []
     /// The faults, sorted by their start.
-    var faults: [Span] = []
+    package var faults: [Span] = []
     /// When all injected faults were repaired; against an installation, when all commands were sent.
     var healed: Double?
     /// When all work was done.
@@ -37,13 +37,13 @@ struct Timeline: Codable, Sendable {
 }
 
 /// Records a timeline from several tasks.
-final class TimelineRecorder: Sendable {
-    let start = ContinuousClock.now
+package final class TimelineRecorder: Sendable {
+    package let start = ContinuousClock.now
     private let recorded = Locked(Timeline())
 
-    var timeline: Timeline { recorded.withLock { $0 } }
+    package var timeline: Timeline { recorded.withLock { $0 } }
 
-    var now: Double { (ContinuousClock.now - start) / .seconds(1) }
+    package var now: Double { (ContinuousClock.now - start) / .seconds(1) }
 
     /// Changes the record of the current second.
     func record(_ change: (inout Timeline.Second) -> Void) {
@@ -55,7 +55,7 @@ final class TimelineRecorder: Sendable {
     }
 
     /// Records a fault that began at `begins` and ends now.
-    func record(_ fault: String, of target: String, since begins: Double) {
+    package func record(_ fault: String, of target: String, since begins: Double) {
         let span = Timeline.Span(fault: fault, target: target, begins: begins, ends: now)
         recorded.withLock { timeline in
             let index = timeline.faults.lastIndex { $0.begins <= begins }.map { $0 + 1 } ?? 0
@@ -63,7 +63,7 @@ final class TimelineRecorder: Sendable {
         }
     }
 
-    func recordHealed() { recorded.withLock { $0.healed = now } }
+    package func recordHealed() { recorded.withLock { $0.healed = now } }
 
-    func recordQuiet() { recorded.withLock { $0.quiet = now } }
+    package func recordQuiet() { recorded.withLock { $0.quiet = now } }
 }

@@ -15,7 +15,7 @@ extension Verdict {
     }
 
     /// Adds what a run has measured over time. Call it after the findings are known.
-    mutating func recordMeasurements(of session: Session) {
+    package mutating func recordMeasurements(of session: Session) {
         timeline = session.timeline.timeline
         let samples = session.latencies.samples(missing: isValid ? [] : session.requests(onlyAcknowledged: true))
         latency = Latency(of: samples)

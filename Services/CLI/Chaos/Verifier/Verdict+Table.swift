@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloHarness
+import CarameloExperiments
 import CarameloLanguages
 
 extension Verdict {

@@ -1,31 +1,31 @@
 import CarameloHealth
 
 /// The result of a run, from which the report is made. Its property names are the keys of `report.json`.
-struct Verdict: Codable, Sendable {
+package struct Verdict: Codable, Sendable {
     /// The options of the run. The same options reproduce the same commands and the same fault schedule.
-    struct Setup: Codable, Sendable {
-        var seed: UInt64
-        var seconds: Int
-        var replicas: Int
+    package struct Setup: Codable, Sendable {
+        package var seed: UInt64
+        package var seconds: Int
+        package var replicas: Int
         /// Commands per second.
-        var rate: Int
-        var faults: [String]
+        package var rate: Int
+        package var faults: [String]
         /// The broker URL of an existing installation, without credentials; nil for private servers.
-        var deployment: String?
+        package var deployment: String?
         /// How the replicas were replaced; nil in a run with faults.
-        var rollout: Rollout?
+        package var rollout: Rollout?
         /// Whether the broker had three nodes.
-        var cluster = false
+        package var cluster = false
         /// Whether faults were rare, and resource usage was recorded.
-        var soak = false
+        package var soak = false
         /// Whether the load included checkouts.
-        var checkouts = true
+        package var checkouts = true
         /// Whether trips and the ledger were to be checked.
-        var trips = true
+        package var trips = true
         /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
-        var requiresFlight = false
+        package var requiresFlight = false
         /// True with `--upgrading`; otherwise nil.
-        var upgrading: Bool?
+        package var upgrading: Bool?
 
         /// Whether replicas or bindings of the previous release may take part.
         var isUpgrading: Bool { upgrading == true || rollout?.from != nil }
@@ -33,16 +33,20 @@ struct Verdict: Codable, Sendable {
         /// Whether the run has no faults or restarts, in which case the broker delivers each command exactly once.
         var isUndisturbed: Bool { faults.isEmpty && rollout == nil && deployment == nil }
 
-        struct Rollout: Codable, Sendable {
+        package struct Rollout: Codable, Sendable {
             /// `sigterm` or `sigkill`.
-            var signal: String
-            var rounds: Int
+            package var signal: String
+            package var rounds: Int
             /// The folder with the executables of the other version, if the rollout switched between two versions.
             var from: String?
+
+            package init(signal: String, rounds: Int, from: String?) {
+                (self.signal, self.rounds, self.from) = (signal, rounds, from)
+            }
         }
     }
     /// The counts, named as in Jepsen.
-    struct Counts: Codable, Sendable {
+    package struct Counts: Codable, Sendable {
         /// The number of sent commands by kind. The keys are the raw values of ``PlannedCommand/Kind``, or routing
         /// keys.
         var commands: [String: Int] = [:]
@@ -55,11 +59,11 @@ struct Verdict: Codable, Sendable {
         /// Unknown commands that took effect.
         var recovered = 0
         /// Confirmed commands without effect.
-        var lost = 0
+        package var lost = 0
         /// Commands with more than one effect.
         var duplicated = 0
         /// Effects that no command requested, or that the rules forbid.
-        var unexpected = 0
+        package var unexpected = 0
         /// Chains of commands about one booking, flight or fare.
         var chains = 0
         /// Chains that were published again on another channel, in whole or in part.
@@ -74,14 +78,14 @@ struct Verdict: Codable, Sendable {
         var deadLettersExpected = 0
         var deadLetters = 0
         /// Dead letters that were listed during the run.
-        var lettersShown = 0
+        package var lettersShown = 0
         /// How often a dead letter was discarded and reopened.
-        var lettersDiscarded = 0
+        package var lettersDiscarded = 0
         /// Valid messages that became dead letters.
         var bystanders = 0
         /// Processes killed with SIGKILL, including servers. Against an installation, where the cause is unknown: the
         /// replicas that replied to health queries at some time, and no longer did so at the end.
-        var kills = 0
+        package var kills = 0
         /// Nil in a run without checkouts.
         var checkouts: CheckoutCounts?
         /// Nil in a run without trips.
@@ -90,32 +94,44 @@ struct Verdict: Codable, Sendable {
         var ledgerRows: Int?
     }
     /// A violation that makes the run invalid.
-    struct Finding: Codable, Sendable {
+    package struct Finding: Codable, Sendable {
         /// The name of a `Difference.Kind`, or `stalled`, `unhealthy`, `misreported` or `slow`.
-        var kind: String
+        package var kind: String
         /// The affected request id, destination, flight, address or report.
-        var subject: String
-        var problem: String
+        package var subject: String
+        package var problem: String
+
+        package init(kind: String, subject: String, problem: String) {
+            (self.kind, self.subject, self.problem) = (kind, subject, problem)
+        }
     }
     /// A point between two steps of processing a message, at which a service is killed on purpose.
-    struct Gap: Codable, Sendable {
-        var queue: String
+    package struct Gap: Codable, Sendable {
+        package var queue: String
         /// The message's routing key.
-        var key: String
+        package var key: String
         /// `received`, `stored`, `published`, `confirmed` or `acked`.
-        var gap: String
+        package var gap: String
         /// How often a service was killed there.
-        var hits: Int
+        package var hits: Int
+
+        package init(queue: String, key: String, gap: String, hits: Int) {
+            (self.queue, self.key, self.gap, self.hits) = (queue, key, gap, hits)
+        }
     }
 
     /// The replacement of a replica.
-    struct Handover: Codable, Sendable {
+    package struct Handover: Codable, Sendable {
         /// Such as `pricing/0`.
-        var replica: String
+        package var replica: String
         /// Seconds from the signal until the process had ended.
-        var ending: Double
+        package var ending: Double
         /// Seconds from the end of the process until its successor was ready; nil if that took over two minutes.
-        var starting: Double?
+        package var starting: Double?
+
+        package init(replica: String, ending: Double, starting: Double?) {
+            (self.replica, self.ending, self.starting) = (replica, ending, starting)
+        }
     }
     /// The time from when a request is due until its outcome is seen, in seconds.
     struct Latency: Codable, Sendable {
@@ -128,20 +144,20 @@ struct Verdict: Codable, Sendable {
         var longestSilence = 0.0
     }
 
-    var setup: Setup
-    var counts = Counts()
-    var findings: [Finding] = []
+    package var setup: Setup
+    package var counts = Counts()
+    package var findings: [Finding] = []
     var unchecked: [Unchecked] = []
-    var gaps: [Gap] = []
-    var handovers: [Handover] = []
+    package var gaps: [Gap] = []
+    package var handovers: [Handover] = []
     /// The samples of resource usage in a soak run.
-    var holdings: [ResourceUsage] = []
+    package var holdings: [ResourceUsage] = []
     /// Nil if there was no outcome.
     var latency: Latency?
     var waits = Waits()
     /// The waits during each kind of fault, by the fault's name.
     var waitsByFault: [String: Waits] = [:]
-    var timeline = Timeline()
+    package var timeline = Timeline()
     /// The changes that the health samples showed; nil if the health could not be sampled.
     var observed: [Observation]?
     /// The health samples, from which the report draws the system. They are not part of `report.json`.
@@ -152,13 +168,15 @@ struct Verdict: Codable, Sendable {
         case observed
     }
 
-    var isValid: Bool { findings.isEmpty }
+    package init(setup: Setup) { self.setup = setup }
+
+    package var isValid: Bool { findings.isEmpty }
 
     // MARK: Time limits
 
     /// Adds findings for replacements and outcomes that took too long.
     /// - Parameter maxP99: the limit for the 99th percentile of the latency in any ten-second window, in seconds.
-    mutating func checkTimes(maxP99: Double?) {
+    package mutating func checkTimes(maxP99: Double?) {
         func slow(_ subject: String, _ problem: String) {
             findings.append(.init(kind: "slow", subject: subject, problem: problem))
         }

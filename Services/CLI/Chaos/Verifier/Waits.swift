@@ -1,4 +1,4 @@
-import CarameloHarness
+import CarameloExperiments
 import CarameloLanguages
 
 /// How many bookings waited for their outcomes, and for how long. Its property names are keys of `report.json`.

@@ -2,6 +2,7 @@ import CarameloChecking
 import CarameloClient
 import CarameloHarness
 import CarameloRandom
+import CarameloVerifier
 import Foundation
 
 /// Kills services in the gaps between the steps of processing a message. Every gap is tried repeatedly until the run

@@ -1,4 +1,5 @@
 import CarameloHarness
+import CarameloVerifier
 
 /// Injects faults according to a schedule that is determined by the seed, and repairs them.
 struct Nemesis: Sendable {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloChecking
 import CarameloHarness
+import CarameloVerifier
 import Foundation
 
 /// The options and the execution of `--rollout`, which replaces the replicas of all services one after another under
@@ -18,7 +19,7 @@ struct Rollout: ParsableArguments, Sendable {
         name: .customLong("rollout"),
         help: ArgumentHelp(
             "Replace every replica of every service instead of injecting faults: end one by sigterm or sigkill, wait until its "
-                + "successor is ready, and go on with the next. The load goes on until all are replaced.",
+                + "successor is ready, and go on with the next. The load ends when all are replaced.",
             valueName: "signal"))
     var signal: Signal?
     @Option(help: "With --rollout: the number of rounds.")

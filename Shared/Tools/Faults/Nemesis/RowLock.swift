@@ -2,6 +2,7 @@ import CarameloChecking
 import CarameloHarness
 import CarameloModel
 import CarameloPostgres
+import CarameloVerifier
 
 /// The fault `row-locked`: an open transaction locks two bookings, two flights and a customer, as a forgotten psql
 /// session would. Commands that need these rows must wait without being lost, and must not delay any other command.
@@ -106,18 +107,15 @@ struct RowLock: Sendable {
             "email": .text(email ?? generator.address(2)), "destination": .text(destination),
         ]
         fields["flight_id"] = flight.map { .text(generator.roomyFlights[$0]) }
-        return PlannedCommand(
-            id: id(name), kind: .request, command: .request(SentRequest(id: id(name), fields: fields)))
+        return PlannedCommand(.request, .request(SentRequest(id: id(name), fields: fields)), id: id(name))
     }
 
     private func change(_ name: String) -> PlannedCommand {
-        PlannedCommand(
-            id: id(name) + ".change", kind: .change, command: .correct(id(name), name: "Bea", revision: 1),
-            after: id(name))
+        PlannedCommand(.change, .correct(id(name), name: "Bea", revision: 1), id: id(name) + ".change", after: id(name))
     }
 
     private func cancel(_ name: String) -> PlannedCommand {
-        PlannedCommand(id: id(name) + ".cancel", kind: .cancel, command: .cancel(id(name)), after: id(name))
+        PlannedCommand(.cancel, .cancel(id(name)), id: id(name) + ".cancel", after: id(name))
     }
 
     private func send(_ commands: [PlannedCommand]) async {

@@ -1,6 +1,7 @@
 import CarameloContract
 import CarameloHarness
 import CarameloPostgres
+import CarameloVerifier
 
 /// Performs routine operations. Each operation lasts until `meanwhile` returns.
 extension Testbed {

@@ -93,9 +93,11 @@ watch_bookings() {
     return "$status"
 }
 
-# chaos OPTION...: a short run. Later options win.
+# chaos OPTION...: a short run, by the program that ./dev chaos would choose. Later options win.
 chaos() {
-    caramelo-chaos --seed 1 --seconds 3 --rate 50 --patience $((HANG / 3)) "$@" | tee -a chaos.log
+    local program=caramelo-faults
+    if [[ $* == *--amqp-url* ]]; then program=caramelo-chaos; fi
+    "$program" --seed 1 --seconds 3 --rate 50 --patience $((HANG / 3)) "$@" | tee -a chaos.log
 }
 
 # Prints a chaos report on one line, without the keys that depend on the course of the run.

@@ -1,5 +1,5 @@
 import CarameloAMQP
-import CarameloHarness
+import CarameloExperiments
 import CarameloLocking
 import CarameloModel
 

@@ -1,10 +1,10 @@
 import CarameloClient
-import CarameloHarness
+import CarameloExperiments
 import CarameloHealth
 import CarameloLanguages
 
 /// Checks after the load that every required service is running and has processed its backlog.
-struct FinalHealth {
+package struct FinalHealth {
     /// Whether the login may send health queries.
     private(set) var isPermitted = true
     private var problems: [Verdict.Finding] = []
@@ -12,7 +12,7 @@ struct FinalHealth {
     private var backlogs: [HealthStep: (service: String, messages: Int)] = [:]
 
     /// Repeats the health check until it has no findings, or no backlog has shrunk within the timeout.
-    static func wait(at amqpURL: String, timeout: Duration, _ log: ProgressLog) async throws -> FinalHealth {
+    package static func wait(at amqpURL: String, timeout: Duration, _ log: ProgressLog) async throws -> FinalHealth {
         // This needs a separate client, because the broker closes the channel after a forbidden query.
         let client = BookingClient(addresses: try BrokerAddresses.find(option: amqpURL), name: "caramelo-chaos-health")
         return try await attempt {

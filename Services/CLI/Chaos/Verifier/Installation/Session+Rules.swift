@@ -16,7 +16,7 @@ extension Session {
 
     /// The oracle for private services on a new database.
     /// - Parameter environment: the services' settings.
-    func configuredOracle(_ defaults: Rules, _ environment: [String: String]) -> Oracle {
+    package func configuredOracle(_ defaults: Rules, _ environment: [String: String]) -> Oracle {
         var rules = defaults
         rules.pointAmount = environment["LOYALTY_POINT_AMOUNT"].flatMap(Int.init) ?? rules.pointAmount
         rules.candyCost = environment["CANDY_COST"].flatMap(Int.init) ?? rules.candyCost

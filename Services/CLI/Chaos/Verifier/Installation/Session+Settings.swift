@@ -1,7 +1,7 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import CarameloModel
 
 /// Detects the settings of an existing installation from its replies, because no query returns them.

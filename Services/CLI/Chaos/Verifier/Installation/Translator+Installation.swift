@@ -1,7 +1,7 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloHarness
+import CarameloExperiments
 import Foundation
 
 extension Translator {

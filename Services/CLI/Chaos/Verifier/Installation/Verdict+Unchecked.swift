@@ -10,7 +10,7 @@ extension Verdict {
     }
 
     /// Adds the findings of the final health check, and lists what the run could not check.
-    mutating func recordCoverage(of session: Session, _ health: FinalHealth) {
+    package mutating func recordCoverage(of session: Session, _ health: FinalHealth) {
         // Causes are listed before their effects, because only the first findings are printed.
         findings.insert(contentsOf: health.findings, at: 0)
         if !health.isPermitted { skip("consumers", because: "the login may not send query.health.*") }

@@ -46,7 +46,8 @@ extension Report {
 extension Verdict.Setup {
     /// The shell command for the same run.
     var commandLine: String {
-        var words = ["./dev", "chaos", "--seconds", "\(seconds)", "--seed", "\(seed)", "--rate", "\(rate)"]
+        var words = deployment == nil ? ["./dev", "chaos"] : ["caramelo-chaos"]
+        words += ["--seconds", "\(seconds)", "--seed", "\(seed)", "--rate", "\(rate)"]
         if let deployment {
             words += ["--amqp-url", deployment, "--yes"] + (checkouts ? [] : ["--no-checkouts"])
             if !trips { words.append("--no-trips") }
@@ -57,7 +58,7 @@ extension Verdict.Setup {
             if let rollout {
                 words += ["--rollout", rollout.signal, "--rounds", "\(rollout.rounds)"]
                 if let from = rollout.from { words += ["--from", from] }
-            } else if soak || faults != Fault.allCases.map(\.rawValue) {
+            } else {
                 words += ["--faults", faults.isEmpty ? "none" : faults.joined(separator: ",")]
             }
         }

@@ -1,5 +1,5 @@
 import CarameloHTML
-import CarameloHarness
+import CarameloExperiments
 import CarameloHealth
 import CarameloLanguages
 

@@ -1,7 +1,7 @@
 /// Formats durations, given in seconds, for the report and the terminal.
-enum TimeFormat {
+package enum TimeFormat {
     /// Minutes and seconds, such as `10:07`.
-    static func clock(_ seconds: Double) -> String {
+    package static func clock(_ seconds: Double) -> String {
         let whole = Int(seconds.rounded())
         return "\(whole / 60):\(whole % 60 < 10 ? "0" : "")\(whole % 60)"
     }
@@ -12,7 +12,7 @@ enum TimeFormat {
     }
 
     /// A time, such as `0.4 s` or `95 s`.
-    static func seconds(_ length: Double) -> String {
+    package static func seconds(_ length: Double) -> String {
         length < 10 ? "\((length * 10).rounded() / 10) s" : "\(Int(length.rounded())) s"
     }
 }
