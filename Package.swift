@@ -31,9 +31,11 @@ let system = Target.Dependency.product(name: "SystemPackage", package: "swift-sy
 func module(_ path: String) -> String { "Caramelo" + (path.split(separator: "/").last ?? "") }
 
 /// A module that the services share, in `Shared/<path>`.
-func shared(_ path: String, _ dependencies: [Target.Dependency] = [], isWrapper: Bool = false) -> Target {
+func shared(
+    _ path: String, _ dependencies: [Target.Dependency] = [], isWrapper: Bool = false, except files: [String] = []
+) -> Target {
     .target(
-        name: module(path), dependencies: dependencies, path: "Shared/" + path,
+        name: module(path), dependencies: dependencies, path: "Shared/" + path, exclude: files,
         swiftSettings: isWrapper ? wrapper : strict)
 }
 
@@ -168,7 +170,7 @@ let package = Package(
                 nioHTTP, subprocess,
                 system,
                 .product(name: "NIOPosix", package: "swift-nio"),
-            ]),
+            ], except: ["Health/SlowReplicas.md"]),
         .target(
             name: "CarameloWebPages",
             dependencies: [
