@@ -53,6 +53,17 @@ struct BackgroundIndex: Sendable {
         """
     }
 
+    /// Selects the commands of a concurrent build. They name the schema, because they cannot share a transaction with
+    /// the statement that sets the search path behind a pooler.
+    private var commands: PostgresStatement {
+        """
+        SELECT concat('DROP INDEX CONCURRENTLY IF EXISTS ', relnamespace::regnamespace, '.\(name)') AS removal,
+            concat('CREATE INDEX CONCURRENTLY IF NOT EXISTS \(name) ON ', relnamespace::regnamespace,
+                $rest$.\(table) \(columns)$rest$) AS creation
+        FROM pg_class WHERE oid = '\(table)'::regclass
+        """
+    }
+
     /// Builds the index concurrently, and repeats until `indisvalid` is true. A successful statement is not enough: two
     /// concurrent builds can deadlock, and `IF NOT EXISTS` then accepts the invalid index that remains.
     fileprivate func build(on connection: PostgresConnection) async throws {
@@ -61,8 +72,9 @@ struct BackgroundIndex: Sendable {
             while try await !connection.run(buildsInProgress).isEmpty { try await Task.sleep(for: .seconds(5)) }
             let found = try await connection.run(validity)
             if try found.first?.bool("indisvalid") == true { return }
-            if !found.isEmpty { try await connection.run("DROP INDEX CONCURRENTLY IF EXISTS \(name)") }
-            try await connection.run("CREATE INDEX CONCURRENTLY IF NOT EXISTS \(name) ON \(table) \(columns)")
+            let commands = try await connection.run(commands)[0]
+            if !found.isEmpty { try await connection.execute(script: commands.string("removal")) }
+            try await connection.execute(script: commands.string("creation"))
             // Replicas that have collided must not try again at the same moment.
             try await Task.sleep(for: .milliseconds(.random(in: 0...500)))
         }

@@ -20,11 +20,7 @@ package actor PostgresConnection {
     private let onResponse: @Sendable (Duration?) -> Void
 
     private var link: PostgresLink?
-    /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a different,
-    /// shared session, so the connection must neither set nor rely on session state.
-    private var isPooled = false
-    /// The database that the link led to when it logged in.
-    private var database = ""
+    private var facts = PostgresSession.Facts()
     /// The statements that have been used on this connection, keyed by their SQL text.
     private var statementCache: [String: Prepared] = [:]
     /// The duration metric for each ``StatementKind``.
@@ -138,6 +134,7 @@ package actor PostgresConnection {
 
     /// Runs a script of statements without parameters, separated by `;`, such as a migration. The statements run in one
     /// transaction unless the script controls transactions itself. The whole script has the timeout of one statement.
+    /// Behind a pooler, a script outside of `transaction` must name the schema of each table.
     /// - Throws: the error of the first statement that failed.
     package func execute(script: String) throws(PostgresError) {
         try sendQueued()
@@ -179,8 +176,8 @@ package actor PostgresConnection {
 
     private func begin() throws(PostgresError) {
         _ = try usableLink()
-        if isPooled {
-            try execute(script: session.beginBehindPooler)
+        if facts.isPooled {
+            try execute(script: session.beginBehindPooler(schema: facts.schema))
         } else {
             enqueue(QueuedStatement("BEGIN", isPrepared: false))
         }
@@ -227,13 +224,13 @@ package actor PostgresConnection {
     }
 
     private func usableLink() throws(PostgresError) -> PostgresLink {
-        if let link, isInTransaction || !link.isClosed && RequiredDatabase.isSatisfied(by: database) { return link }
+        if let link, isInTransaction || !link.isClosed && RequiredDatabase.isSatisfied(by: facts.database) { return link }
         // Do not reconnect within a transaction, because its remaining statements would run outside the transaction.
         if isInTransaction { throw failure ?? PostgresError(.connectionLost, "closed within the transaction") }
         close()
         let login = try logIn()
-        (link, isPooled, database) = login
-        guard RequiredDatabase.isSatisfied(by: database) else {
+        (link, facts) = login
+        guard RequiredDatabase.isSatisfied(by: facts.database) else {
             throw PostgresError(.connectionLost, "the server has been restarted, or the URL leads to another database")
         }
         return login.link
@@ -252,17 +249,17 @@ package actor PostgresConnection {
 
     var isOpen: Bool { link != nil }
 
-    private typealias Login = (link: PostgresLink, isPooled: Bool, database: String)
+    private typealias Login = (link: PostgresLink, facts: PostgresSession.Facts)
 
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
         onResponse(nil)
-        let (isPooled, database) = try session.configure(on: link)
-        return (link, isPooled, database)
+        let facts = try session.configure(on: link)
+        return (link, facts)
     }
 
-    private func adopt(_ login: sending Login) { (link, isPooled, database) = login }
+    private func adopt(_ login: sending Login) { (link, facts) = login }
 
     /// Makes one round trip, which the metrics attribute to the last statement.
     private func execute(
@@ -270,7 +267,8 @@ package actor PostgresConnection {
     ) throws(PostgresError) -> [PostgresResult] {
         var calls: [PostgresLink.Call] = []
         var timer: Timer?
-        for statement in statements {
+        let settings = facts.isPooled && !isInTransaction ? [session.settingsBehindPooler(schema: facts.schema)] : []
+        for statement in settings + statements {
             if isInTransaction, Abandonment.current?.applies() == true {
                 throw PostgresError(.timedOut, "the transaction was abandoned")
             }
@@ -283,7 +281,7 @@ package actor PostgresConnection {
         do throws(PostgresError) {
             return try timed(timer) { () throws(PostgresError) in
                 if calls.count == 1 { return [try link.execute(calls[0], within: statementTimeout)] }
-                return try link.execute(pipeline: calls, within: statementTimeout)
+                return try link.execute(pipeline: calls, within: statementTimeout).suffix(statements.count)
             }
         } catch {
             // A migration invalidates many prepared statements at once, so forget all of them. They are prepared again
@@ -297,7 +295,7 @@ package actor PostgresConnection {
         let sql = statement.sql
         if let prepared = statementCache[sql] { return prepared }
         let isCached = statementCache.count < Self.maxPrepared
-        let isNamed = statement.isPrepared && isCached && !isPooled
+        let isNamed = statement.isPrepared && isCached && !facts.isPooled
         let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
         if let name = prepared.name {
             nextName += 1

@@ -28,10 +28,29 @@ struct PostgresSession {
     /// A statement that follows a lock must see what the lock's previous holder has committed.
     private static let isolation = "READ COMMITTED"
 
+    /// What a connection learns when it logs in.
+    struct Facts {
+        /// Whether a pooler such as PgBouncer is in front of the server. A pooler may run each transaction in a
+        /// different, shared session, so the connection must neither set nor rely on session state.
+        var isPooled = false
+        /// The value of ``RequiredDatabase/prefix``.
+        var database = ""
+        /// The quoted schema that replaces the default search path behind a pooler.
+        var schema: String?
+    }
+
+    /// Selects the schema of the user's tables, if only the pooler's configuration has put it on the search path. In a
+    /// shared session, such a setting looks like one that another client has left behind, so the catalog must tell.
+    private static let schemaOffDefaultPath = """
+        SELECT quote_ident(min(nspname)) FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+        WHERE relname = 'booking_changes' AND relpersistence = 'p'
+        HAVING count(*) = 1 AND bool_and(pg_get_userbyid(relowner) = current_user AND nspname NOT IN ('public', user))
+            AND (SELECT reset_val = boot_val FROM pg_settings WHERE name = 'search_path')
+        """
+
     /// Applies the settings to the session, unless the link leads to a pooler. A pooler is detected by the backend's
     /// process id, which then differs from the id that was reported at login.
-    /// - Returns: whether the link leads to a pooler, and the value of ``RequiredDatabase/prefix``.
-    func configure(on link: PostgresLink) throws(PostgresError) -> (isPooled: Bool, database: String) {
+    func configure(on link: PostgresLink) throws(PostgresError) -> Facts {
         let defaults = [
             ("timezone", "UTC"), ("datestyle", "ISO, YMD"), ("default_transaction_isolation", Self.isolation),
         ]
@@ -43,12 +62,26 @@ struct PostgresSession {
             WHERE pg_backend_pid() = \(link.backendPID)
             """
         let result = try link.run(script: script, within: statementTimeout)
-        return (result.text(row: 0, column: 0) == "0", result.text(row: 0, column: 1) ?? "")
+        var facts = Facts(
+            isPooled: result.text(row: 0, column: 0) == "0", database: result.text(row: 0, column: 1) ?? "")
+        if facts.isPooled {
+            let found = try link.run(script: "SELECT (\(Self.schemaOffDefaultPath))", within: statementTimeout)
+            facts.schema = found.text(row: 0, column: 0)
+        }
+        return facts
     }
 
-    /// The script that begins a transaction behind a pooler. It sets the timeouts for this transaction only, because
-    /// other clients share the session.
-    var beginBehindPooler: String {
-        "BEGIN ISOLATION LEVEL \(Self.isolation)" + timeouts.map { "; SET LOCAL \($0.name) = \($0.value)" }.joined()
+    /// The script that begins a transaction behind a pooler. Its settings override those that other clients have left
+    /// in the session, and end with the transaction.
+    func beginBehindPooler(schema: String?) -> String {
+        let settings = timeouts + [("search_path", schema ?? "DEFAULT")]
+        return "BEGIN ISOLATION LEVEL \(Self.isolation)" + settings.map { "; SET LOCAL \($0) = \($1)" }.joined()
+    }
+
+    /// The statement that applies the same settings to a round trip outside of a transaction block. Null stands for
+    /// the default of the role, the database or the server.
+    func settingsBehindPooler(schema: String?) -> QueuedStatement {
+        let others = timeouts.map { ", set_config('\($0)', '\($1)', true)" }.joined()
+        return QueuedStatement("SELECT set_config('search_path', $1, true)" + others, [.text(schema)])
     }
 }

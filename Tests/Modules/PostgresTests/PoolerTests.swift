@@ -50,14 +50,15 @@ struct PoolerTests {
         withExtendedLifetime(pooler) {}
     }
 
-    @Test("Shared sessions keep their settings, and transactions still have timeouts")
+    @Test("Shared sessions keep their settings, and statements still have timeouts")
     func settings() async throws {
         let pooler = try await Pooler(mode: "transaction")
         let db = connect(pooler)
         let read = "SELECT concat(current_setting('enable_seqscan'), ' ', current_setting('statement_timeout'))"
         let inside = try await db.transaction { db throws(PostgresError) in try db.query(read)[0].string(0) }
         #expect(inside == "on 25s")
-        #expect(try await db.query(read)[0].string(0) == "on 0")
+        #expect(try await db.query(read)[0].string(0) == "on 25s")
+        try await db.execute(script: "DO $$ BEGIN ASSERT current_setting('statement_timeout') = '0'; END $$")
         #expect(try await db.number("SELECT count(*) FROM pg_prepared_statements") == 0)
     }
 }
