@@ -2,10 +2,12 @@
 
 import os
 import shlex
+import socket
+import subprocess
 
 import pytest
 
-from harness import ROOT, Servers, psql
+from harness import ROOT, Servers, eventually, psql, require, run
 from harness.servers import SCRIPT
 
 from .shell import SHELLS, blocks, paste
@@ -124,3 +126,38 @@ def test_client_of_another_version_is_named(operator):
         assert f"of PostgreSQL {major}." in operator.errors
     assert (operator.folder / "bookings.dump").read_bytes() == dump
     assert operator.state() == operator.current
+
+
+def test_pooler_is_refused_before_its_sessions_are_changed(operator, tmp_path):
+    require("/usr/sbin/pgbouncer")
+    with socket.create_server(("127.0.0.1", 0)) as placeholder:
+        port = placeholder.getsockname()[1]
+    settings = f"""[databases]
+* = host=127.0.0.1 port={operator.port}
+[pgbouncer]
+listen_addr = 127.0.0.1
+listen_port = {port}
+unix_socket_dir =
+auth_type = trust
+auth_file = users.txt
+pool_mode = transaction
+default_pool_size = 1
+"""
+    (tmp_path / "pgbouncer.ini").write_text(settings)
+    (tmp_path / "users.txt").write_text('"postgres" ""\n"caramelo" ""\n')
+    tmp_path.chmod(0o755)
+    url = f"postgres://caramelo@127.0.0.1:{port}/bookings"
+    operator.variables |= {"PGPORT": str(port), "DATABASE_URL": url}
+    dump = (tmp_path / "bookings.dump").read_bytes()
+    # PgBouncer refuses to run as root.
+    with subprocess.Popen(["/usr/sbin/pgbouncer", *["-u", "nobody"] * (os.geteuid() == 0), "pgbouncer.ini"], cwd=tmp_path) as pooler:
+        try:
+            eventually(lambda: run("pg_isready", "-d", url).returncode == 0, "PgBouncer listens")
+            for commands in DUMP, *RESTORES.values():
+                assert operator.paste(commands) == []
+                assert "This is a pooler." in operator.errors
+            for user in "postgres", "caramelo":
+                assert psql(url.replace("caramelo", user), STATE) == operator.current
+        finally:
+            pooler.terminate()
+    assert (tmp_path / "bookings.dump").read_bytes() == dump
