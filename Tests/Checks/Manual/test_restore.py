@@ -97,6 +97,26 @@ def test_missing_database_is_restored(operator):
     assert operator.state() == operator.dumped
 
 
+def test_administrator_who_is_no_superuser_restores(operator):
+    """As at Azure, a group of the provider owns the schema `public` of every database."""
+    operator.administer("postgres", "CREATE ROLE provider; CREATE USER administrator CREATEDB IN ROLE provider, caramelo")
+    operator.administer("bookings", """
+        ALTER SCHEMA public OWNER TO provider; GRANT CREATE ON SCHEMA public TO caramelo;
+        DROP EXTENSION pg_stat_statements; DROP PUBLICATION everything; DROP OWNED BY reader""")
+    operator.administer("template1", "ALTER SCHEMA public OWNER TO provider; REVOKE CREATE ON SCHEMA public FROM PUBLIC")
+    operator.variables["PGUSER"] = "administrator"
+    try:
+        operator.paste(DUMP)
+        dumped = operator.state()
+        psql(operator.url, "DROP TABLE later")
+        assert operator.paste(RESTORES["second database"]) == ["stop", "start"]
+        assert operator.state() == dumped
+        psql(operator.url, "CREATE TABLE next_migration ()")
+    finally:
+        operator.administer("postgres", "DROP DATABASE IF EXISTS bookings_restoring")
+        operator.administer("template1", "DROP SCHEMA public; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO PUBLIC")
+
+
 @each_restore
 def test_bad_dumps_change_nothing(operator, restore):
     path = operator.folder / "bookings.dump"
