@@ -35,7 +35,7 @@ struct PostgresHosts {
         return zip(names, ports).map { [("host", $0), ("port", $1.isEmpty ? "5432" : $1)] }
     }
 
-    private static func items(of list: String?) -> [String] {
+    static func items(of list: String?) -> [String] {
         list?.split(separator: ",", omittingEmptySubsequences: false).map(String.init) ?? []
     }
 

@@ -15,8 +15,15 @@ extension PostgresConnection {
     /// The hosts, ports and database name of a connection URL, without any secret, such as `db1:5432/bookings`.
     package static func address(inURL url: String) -> String {
         let options = (try? PostgresURL(url))?.options ?? [:]
-        let host = options["host"] ?? options["hostaddr"] ?? "localhost"
-        return "\(host):\(options["port"] ?? "5432")/\(options["dbname"] ?? options["user"] ?? "")"
+        let hosts = PostgresHosts.items(of: options["host"] ?? options["hostaddr"] ?? "")
+        let ports = PostgresHosts.items(of: options["port"] ?? "")
+        let servers = hosts.enumerated().map { index, host in
+            // A single port applies to all hosts.
+            let port = ports[min(index, ports.count - 1)]
+            let name = host.isEmpty ? "localhost" : host.contains(":") ? "[\(host)]" : host
+            return "\(name):\(port.isEmpty ? "5432" : port)"
+        }
+        return "\(servers.joined(separator: ","))/\(options["dbname"] ?? options["user"] ?? "")"
     }
 }
 

@@ -34,6 +34,18 @@ struct URLTests {
         #expect(!text.contains("hid"))
     }
 
+    @Test(
+        "The address names each host with its port",
+        arguments: [
+            ("postgres://a:hidden@db/b", "db:5432/b"), ("postgres://a@", "localhost:5432/a"),
+            ("postgres://a@db1,db2,db3/b", "db1:5432,db2:5432,db3:5432/b"),
+            ("postgres://a@db1:1,db2,[::1]:3/b", "db1:1,db2:5432,[::1]:3/b"),
+            ("postgres:///b?host=db1,db2&port=6432", "db1:6432,db2:6432/b"),
+        ])
+    func address(_ url: String, _ address: String) {
+        #expect(PostgresConnection.address(inURL: url) == address)
+    }
+
     @Test("An invalid URL is also reported when the connection is used")
     func use() async throws {
         let db = PostgresConnection(url: "postgres://a:hid%zzen@db/b", applicationName: "tests")
