@@ -33,6 +33,11 @@ struct ChatServer: Sendable {
         ",\"max_completion_tokens\":2000,\"reasoning_effort\":\"none\"}",
     ]
     private let dialect = Dialect()
+    /// The values of `finish_reason` with which a model ends its message itself. Any other reason, such as a token
+    /// limit or a content filter, may have cut the message off.
+    private static let regularEndings = [
+        "stop", "tool_calls", "function_call", "eos", "eos_token", "stop_sequence", "end_turn",
+    ]
 
     /// The index of the dialect that the server accepted last.
     private final class Dialect: Sendable { let index = Atomic(0) }
@@ -41,10 +46,10 @@ struct ChatServer: Sendable {
     /// - Parameters:
     ///   - extraFields: further members of the request as JSON, each preceded by a comma.
     ///   - seconds: the timeout. After an aborted request, a server may be unresponsive for minutes.
-    /// - Returns: the message in the response.
+    /// - Returns: the message in the response; nil if the model has not finished it.
     func complete(
         _ messages: [Message], extraFields: String = "", seconds: Int
-    ) async throws(Failure) -> JSON.Object {
+    ) async throws(Failure) -> JSON.Object? {
         let start = "{\"model\":\(Self.json(model)),\"stream\":false,\"messages\":\(Self.json(messages))\(extraFields)"
         let caller = Caller()
         let known = dialect.index.load(ordering: .relaxed)
@@ -58,10 +63,11 @@ struct ChatServer: Sendable {
             throw Failure(description: "HTTP status \(status): \(reason)", isRateLimit: status == 429)
         }
         let object = try? JSON.object(body, limit: Self.maxResponseSize)
-        guard let message = object?["choices"]?.array?.first?.object?["message"]?.object else {
+        guard let choice = object?["choices"]?.array?.first?.object, let message = choice["message"]?.object else {
             throw Failure(description: "no message in the answer")
         }
-        return message
+        let ending = choice["finish_reason"]?.string?.lowercased() ?? ""
+        return ending.isEmpty || Self.regularEndings.contains(ending) ? message : nil
     }
 
     static func json(_ value: some Encodable) -> String {

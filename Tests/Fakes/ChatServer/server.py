@@ -56,6 +56,8 @@ class Handler(BaseHTTPRequestHandler):
             return self.send(400, {"error": {"message": "use max_completion_tokens"}})
         if model == "slow":
             time.sleep(60)
+        if model in ("length", "content_filter") and "tools" not in request:
+            return self.send(200, {"choices": [{"message": {"content": "Un vuelo a Cali cuesta"}, "finish_reason": model}]})
         return self.send(200, {"choices": [{"message": answer(model, request), "finish_reason": "stop"}]})
 
     def send(self, status: int, body: Any) -> None:

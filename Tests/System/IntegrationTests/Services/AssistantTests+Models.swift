@@ -10,7 +10,7 @@ extension AssistantTests {
         "right": "model", "particular": "model", "figures": "rules", "prose": "rules", "inventor": "rules",
         "cut off": "rules", "unknown tool": "rules", "many": "rules", "liar": "rules", "liar in words": "rules",
         "liar in other digits": "rules", "guide": "rules", "endless": "rules", "silent": "rules", "busy": "rules",
-        "garbage": "rules", "slow": "rules",
+        "garbage": "rules", "slow": "rules", "length": "rules", "content_filter": "rules",
     ]
 
     @Test("takes no numbers from a language model, and falls back to the rules if the model fails")
