@@ -47,11 +47,7 @@ actor GradeComparison {
             """
         let database = inbox.database
         return try await database.checkingAvailability {
-            try await database.pool.with(isUrgent: true) { connection in
-                try await connection.statements { connection throws(PostgresError) in
-                    try connection.rows(of: connection.enqueue(statement, isPrepared: false)).first != nil
-                }
-            }
+            try await database.pool.with(isUrgent: true) { try await $0.run(statement).first != nil }
         }
     }
 }
