@@ -10,21 +10,20 @@ struct HealthCheck: Sendable {
     /// - Parameter timeout: the time after which the server cancels a statement.
     func read(timeout: Duration = ServiceHealth.checkTimeout) async throws -> ServiceHealth {
         try await database.inStatements { connection throws(PostgresError) in
-            // Preparing would cost a round trip for each statement on each connection.
-            let enqueue = { connection.enqueue($0, isPrepared: false) }
-            _ = enqueue("SELECT set_config('statement_timeout', \(String(Int(timeout / .milliseconds(1)))), true)")
-            _ = enqueue(.avoidBitmapScans)
-            let inbox = enqueue(
+            connection.enqueue(
+                "SELECT set_config('statement_timeout', \(String(Int(timeout / .milliseconds(1)))), true)")
+            connection.enqueue(.avoidBitmapScans)
+            let inbox = connection.enqueue(
                 """
                 SELECT \(milliseconds: "now()") AS now_ms, count(*) AS commands,
                     \(milliseconds: "min(stored_at)") AS since_ms
                 FROM inbox WHERE number >= 0
                 """)
-            let pending = enqueue(PendingBookings.summary)
-            let due = enqueue(InboxStatus.oldestDueCommand)
-            let refusals = enqueue(RefusedEventRows.refusals)
-            let epochs = enqueue(Incidents.query)
-            let indexes = BackgroundIndex.all.map { (title: $0.title, validity: enqueue($0.validity)) }
+            let pending = connection.enqueue(PendingBookings.summary)
+            let due = connection.enqueue(InboxStatus.oldestDueCommand)
+            let refusals = connection.enqueue(RefusedEventRows.refusals)
+            let epochs = connection.enqueue(Incidents.query)
+            let indexes = BackgroundIndex.all.map { (title: $0.title, validity: connection.enqueue($0.validity)) }
 
             let summary = try connection.rows(of: inbox)[0]
             var health = ServiceHealth(of: .bookingIntake, at: try summary.time("now_ms"))

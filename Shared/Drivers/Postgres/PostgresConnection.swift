@@ -162,7 +162,7 @@ package actor PostgresConnection {
         do throws(PostgresError) {
             let value = try body(self)
             if let failure { throw failure }
-            enqueue(QueuedStatement("COMMIT", isPrepared: false))
+            enqueue(QueuedStatement("COMMIT"))
             try sendQueued()
             return value
         } catch {
@@ -179,7 +179,7 @@ package actor PostgresConnection {
         if facts.isPooled {
             try execute(script: session.beginBehindPooler(schema: facts.schema))
         } else {
-            enqueue(QueuedStatement("BEGIN", isPrepared: false))
+            enqueue(QueuedStatement("BEGIN"))
         }
     }
 
@@ -273,15 +273,14 @@ package actor PostgresConnection {
                 throw PostgresError(.timedOut, "the transaction was abandoned")
             }
             let parameters = try CStrings(statement.parameters)
-            let prepared = try prepare(statement, on: link)
+            let prepared = prepared(statement.sql)
             calls.append(PostgresLink.Call(sql: statement.sql, name: prepared.name, parameters: parameters))
             timer = prepared.timer
         }
         guard let timer else { return [] }
         do throws(PostgresError) {
             return try timed(timer) { () throws(PostgresError) in
-                if calls.count == 1 { return [try link.execute(calls[0], within: statementTimeout)] }
-                return try link.execute(pipeline: calls, within: statementTimeout).suffix(statements.count)
+                try link.execute(calls, within: statementTimeout).suffix(statements.count)
             }
         } catch {
             // A migration invalidates many prepared statements at once, so forget all of them. They are prepared again
@@ -291,18 +290,11 @@ package actor PostgresConnection {
         }
     }
 
-    private func prepare(_ statement: QueuedStatement, on link: PostgresLink) throws(PostgresError) -> Prepared {
-        let sql = statement.sql
+    private func prepared(_ sql: String) -> Prepared {
         if let prepared = statementCache[sql] { return prepared }
         let isCached = statementCache.count < Self.maxPrepared
-        let isNamed = statement.isPrepared && isCached && !facts.isPooled
-        let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
-        if let name = prepared.name {
-            nextName += 1
-            let start = ContinuousClock.now
-            try link.prepare(sql, name: name, within: statementTimeout)
-            onResponse(.now - start)
-        }
+        let prepared = Prepared(name: isCached && !facts.isPooled ? "s\(nextName)" : nil, timer: timer(of: sql))
+        nextName += 1
         if isCached { statementCache[sql] = prepared }
         return prepared
     }

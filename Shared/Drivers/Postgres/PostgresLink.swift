@@ -8,6 +8,8 @@ import Glibc
     private let connection: OpaquePointer
     /// True after a timeout or a network failure. The last statement's result is unknown, and nothing more is sent.
     private(set) var isBroken = false
+    /// The names of the statements that the server has prepared.
+    private var preparedNames: Set<String> = []
 
     /// Takes ownership of `connection`.
     init(_ connection: OpaquePointer) {
@@ -35,11 +37,6 @@ import Glibc
         try result(of: unsafe PQsendQuery(connection, script), within: limit)
     }
 
-    /// Has the server parse and plan a statement, to be executed under `name`.
-    func prepare(_ sql: String, name: String, within limit: Duration) throws(PostgresError) {
-        _ = try result(of: unsafe PQsendPrepare(connection, name, sql, 0, nil), within: limit)
-    }
-
     /// A statement with its parameters.
     struct Call {
         let sql: String
@@ -48,18 +45,25 @@ import Glibc
         let parameters: CStrings
     }
 
-    /// Executes a statement.
-    func execute(_ call: Call, within limit: Duration) throws(PostgresError) -> PostgresResult {
-        try result(of: send(call), within: limit)
-    }
-
-    /// Executes statements in one round trip, with libpq's pipeline mode. After a failure, the server skips the
-    /// remaining statements. Outside of a transaction, the statements share one implicit transaction.
+    /// Executes statements in one round trip, which also prepares those that are new. After a failure, the server skips
+    /// the remaining statements. Outside of a transaction, the statements share one implicit transaction.
     /// - Returns: a result for each statement.
-    func execute(pipeline calls: [Call], within limit: Duration) throws(PostgresError) -> [PostgresResult] {
-        guard unsafe PQenterPipelineMode(connection) == 1, calls.allSatisfy({ send($0) == 1 }),
-            unsafe PQpipelineSync(connection) == 1
-        else { throw markBroken() }
+    func execute(_ calls: [Call], within limit: Duration) throws(PostgresError) -> [PostgresResult] {
+        if calls.count == 1, calls[0].name.map(preparedNames.contains) ?? true {
+            return [try result(of: send(calls[0]), within: limit)]
+        }
+        guard unsafe PQenterPipelineMode(connection) == 1 else { throw markBroken() }
+        // For each request, the name that it prepares; `nil` for an execution.
+        var requests: [String?] = []
+        for call in calls {
+            if let name = call.name, !preparedNames.contains(name), !requests.contains(name) {
+                guard unsafe PQsendPrepare(connection, name, call.sql, 0, nil) == 1 else { throw markBroken() }
+                requests.append(name)
+            }
+            guard send(call) == 1 else { throw markBroken() }
+            requests.append(nil)
+        }
+        guard unsafe PQpipelineSync(connection) == 1 else { throw markBroken() }
         let deadline = ContinuousClock.now + limit
         var results: [PostgresResult] = []
         while results.last?.status != PGRES_PIPELINE_SYNC {
@@ -68,8 +72,11 @@ import Glibc
             if isBroken || next.isEmpty { throw results.firstError ?? markBroken() }
         }
         guard unsafe PQexitPipelineMode(connection) == 1 else { throw markBroken() }
+        for case (let name?, let result) in zip(requests, results) where result.status == PGRES_COMMAND_OK {
+            preparedNames.insert(name)
+        }
         if let failure = results.firstError { throw failure }
-        return results.dropLast()
+        return zip(requests, results).compactMap { $0 == nil ? $1 : nil }
     }
 
     private func send(_ call: Call) -> Int32 {

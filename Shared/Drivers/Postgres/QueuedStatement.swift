@@ -2,15 +2,12 @@
 package final class QueuedStatement {
     let sql: String
     let parameters: [PostgresParameter]
-    /// Whether to send the statement as a prepared statement, if the connection allows that.
-    let isPrepared: Bool
     /// Set when the statement has succeeded.
     var rows: PostgresRows?
 
-    init(_ sql: String, _ parameters: [PostgresParameter] = [], isPrepared: Bool = true) {
+    init(_ sql: String, _ parameters: [PostgresParameter] = []) {
         self.sql = sql
         self.parameters = parameters
-        self.isPrepared = isPrepared
     }
 }
 
@@ -20,12 +17,10 @@ extension PostgresConnection {
     ///
     /// Call it only in the body of `transaction` or `statements`. In `statements`, the statements of one round trip
     /// share a transaction.
-    /// - Parameter isPrepared: `false` saves the round trip that prepares the statement on each connection, but the
-    ///   server then plans the statement each time.
     @discardableResult
-    package func enqueue(_ statement: PostgresStatement, isPrepared: Bool = true) -> QueuedStatement {
+    package func enqueue(_ statement: PostgresStatement) -> QueuedStatement {
         let (sql, parameters) = statement.rendered()
-        return enqueue(QueuedStatement(sql, parameters, isPrepared: isPrepared))
+        return enqueue(QueuedStatement(sql, parameters))
     }
 
     /// Makes the following statements of the current transaction fail if they wait for a lock for longer than `limit`.

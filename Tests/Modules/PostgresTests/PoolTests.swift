@@ -36,6 +36,23 @@ struct PoolTests {
         #expect(try #require(pool.takeFastestResponse()) <= quickStatement)
     }
 
+    @Test("New statements are prepared in the round trip that executes them, also after a failure")
+    func preparation() async throws {
+        let pool = pool(size: 1)
+        try await pool.with { _ in }
+        let before = pool.responseCount
+        func divide(by divisor: Int) async throws -> [Int] {
+            try await pool.transaction { db throws(PostgresError) in
+                let statements = ["SELECT 6 / \(divisor)::int", "SELECT 7", "SELECT 7"].map { db.enqueue($0) }
+                return try statements.map { statement throws(PostgresError) in try db.rows(of: statement)[0].int(0) }
+            }
+        }
+        await #expect(throws: PostgresError.self) { try await divide(by: 0) }
+        #expect(try await divide(by: 2) == [3, 7, 7])
+        // ROLLBACK, the statements, and COMMIT.
+        #expect(pool.responseCount - before == 3)
+    }
+
     @Test("An abandoned transaction is rolled back at its next statement")
     func abandoned() async throws {
         let pool = pool(size: 1)
