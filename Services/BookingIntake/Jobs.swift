@@ -1,3 +1,4 @@
+import CarameloConnections
 import CarameloContract
 import CarameloRuntime
 
@@ -15,7 +16,7 @@ extension Handlers {
         second.takesSuspects = false
         let executors = [executor, second].map { executor in
             BackgroundJob("inbox", retryDelay: .seconds(60), wokenBy: inbox.claims.due) {
-                try await executor.executeDueCommands(broker)
+                try await PeriodicWork.$isCurrent.withValue(false) { try await executor.executeDueCommands(broker) }
                 return .after(.seconds(60))
             }
         }

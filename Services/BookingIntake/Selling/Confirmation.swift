@@ -32,6 +32,7 @@ enum Confirmation {
 
     /// Prepares the statements, as ``Insertion/warmUp(_:)`` does for requests.
     static func warmUp(_ database: Database, _ sale: SaleSettings) async {
+        await database.pool.dedicateConnection()
         _ = try? await database.inStatements { connection throws(PostgresError) in
             connection.enqueue(single(nil, sale))
             return try confirm([], sale, on: connection)

@@ -34,9 +34,10 @@ enum Insertion {
         return nil
     }
 
-    /// Opens a connection and makes PostgreSQL plan both forms of the insertion, so that the first booking is not
-    /// delayed. Stores nothing.
+    /// Gives the handler its own connection, and makes PostgreSQL plan both forms of the insertion, so that the first
+    /// booking is not delayed. Stores nothing.
     static func warmUp(_ database: Database) async {
+        await database.pool.dedicateConnection()
         for isSingle in [true, false] { _ = try? await database.run(statement([], SaleSettings(), isSingle: isSingle)) }
     }
 

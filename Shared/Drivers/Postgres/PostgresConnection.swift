@@ -224,7 +224,9 @@ package actor PostgresConnection {
     }
 
     private func usableLink() throws(PostgresError) -> PostgresLink {
-        if let link, isInTransaction || !link.isClosed && RequiredDatabase.isSatisfied(by: facts.database) { return link }
+        if let link, isInTransaction || !link.isClosed && RequiredDatabase.isSatisfied(by: facts.database) {
+            return link
+        }
         // Do not reconnect within a transaction, because its remaining statements would run outside the transaction.
         if isInTransaction { throw failure ?? PostgresError(.connectionLost, "closed within the transaction") }
         close()

@@ -4,44 +4,8 @@ import CarameloLocking
 /// A pool of connections to one database, which are opened on demand.
 ///
 /// The pool lends only open connections. If the server refuses an additional connection, the callers share the existing
-/// connections.
+/// connections. ``PoolState`` decides who gets which connection.
 package final class PostgresPool: Sendable {
-    private struct Waiter {
-        let id: Int
-        let continuation: CheckedContinuation<PostgresConnection, any Error>
-    }
-
-    private struct State {
-        var capacity: PoolCapacity
-        /// The idle connections, least recently used first.
-        var idle: [PostgresConnection] = []
-        /// The number of idle and lent connections.
-        var open = 0
-        /// The number of connections that are logging in.
-        var opening = 0
-        var waiters: [Waiter] = []
-        var nextID = 0
-
-        /// Counts a further connection as opening, if the capacity allows it.
-        mutating func reserve() -> Bool {
-            guard open + opening < capacity.current else { return false }
-            opening += 1
-            return true
-        }
-
-        /// Takes an idle connection that runs on the caller's thread, which saves a thread switch. If `thread` is
-        /// `nil`, takes a connection that has its own thread.
-        mutating func takeMatching(_ thread: ConnectionThread?) -> PostgresConnection? {
-            idle.lastIndex { thread == nil ? $0.ownsThread : $0.thread === thread }.map { idle.remove(at: $0) }
-        }
-
-        /// Takes any idle connection. A connection on another caller's thread is the last choice, because its
-        /// statements would block that caller.
-        mutating func takeAny(_ thread: ConnectionThread?) -> PostgresConnection? {
-            takeMatching(thread) ?? takeMatching(nil) ?? idle.popLast()
-        }
-    }
-
     /// How long the server lets a transaction stay idle. Our statements follow each other without a pause, so a client
     /// that is idle for this long is frozen or cut off, and other replicas may be waiting for its locks.
     private static let idleTimeout = Duration.seconds(5)
@@ -50,11 +14,9 @@ package final class PostgresPool: Sendable {
     private let applicationName: String
     private let files: TLSFiles
     private let waitTimeout: Duration
-    /// How long a caller waits for its new connection to log in, before it accepts any other connection.
-    private let loginWait: Duration
     private let connectSeconds: Int
     private let telemetry = PoolTelemetry()
-    private let state: Locked<State>
+    private let state: Locked<PoolState>
 
     private let responses = Locked<(count: Int, fastest: Duration?)>((0, nil))
 
@@ -85,15 +47,22 @@ package final class PostgresPool: Sendable {
 
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitTimeout: Duration,
-        loginWait: Duration = .milliseconds(200), connectSeconds: Int = PostgresConnection.defaultConnectSeconds
+        connectSeconds: Int = PostgresConnection.defaultConnectSeconds
     ) {
         self.url = url
         self.applicationName = applicationName
         self.files = files
-        state = Locked(State(capacity: PoolCapacity(size: size)))
+        state = Locked(PoolState(capacity: PoolCapacity(size: size)))
         self.waitTimeout = waitTimeout
-        self.loginWait = loginWait
         self.connectSeconds = connectSeconds
+    }
+
+    /// Sets one connection aside for the tasks on the caller's ``ConnectionThread``, and opens it. These tasks then
+    /// neither change threads for a statement, nor wait for other callers.
+    package nonisolated(nonsending) func dedicateConnection() async {
+        guard let thread = ConnectionThread.current else { return }
+        update { $0.owners.merge([ObjectIdentifier(thread): false]) { known, _ in known } }
+        if state.withLock({ $0.reserve(for: thread) }) { await addConnection(on: thread) }
     }
 
     /// Lends a connection to `body`, which must not keep it. Waiting tasks are served in the order of their arrival.
@@ -125,13 +94,17 @@ package final class PostgresPool: Sendable {
     private nonisolated(nonsending) func lend<T>(
         _ connection: PostgresConnection, to body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {
+        var isOpen = true
+        defer {
+            update { state in
+                if PeriodicWork.isCurrent { state.lentToPeriodicWork -= 1 }
+                if isOpen { state.idle.append(connection) } else { state.remove(connection) }
+            }
+        }
         do {
-            let value = try await body(connection)
-            update { $0.idle.append(connection) }
-            return value
+            return try await body(connection)
         } catch {
-            let isOpen = await connection.isOpen
-            update { if isOpen { $0.idle.append(connection) } else { $0.open -= 1 } }
+            isOpen = await connection.isOpen
             throw error
         }
     }
@@ -164,17 +137,11 @@ package final class PostgresPool: Sendable {
     {
         let start = ContinuousClock.now
         defer { telemetry.recordWait(since: start) }
-        let thread = ConnectionThread.current
-        if let connection = update({ $0.takeMatching(thread) }) { return connection }
-        if state.withLock({ $0.reserve() }) {
-            let login = Task.detached { await self.addConnection(on: thread) }
-            if let failure = try? await withTimeout(loginWait, { await login.value }) { throw failure }
+        let borrower = PoolState.Borrower(thread: .current, isPeriodic: PeriodicWork.isCurrent)
+        if let thread = borrower.thread, state.withLock({ $0.reserve(for: thread) }) {
+            Task.detached { await self.addConnection(on: thread) }
         }
-        if let connection = update({ $0.takeAny(thread) }) { return connection }
-        return try await waitForConnection(within: timeout, isUrgent: isUrgent)
-    }
-
-    private func waitForConnection(within timeout: Duration, isUrgent: Bool) async throws -> PostgresConnection {
+        if let connection = update({ $0.take(for: borrower) }) { return connection }
         let id = state.withLock { state in
             state.nextID += 1
             return state.nextID
@@ -183,9 +150,8 @@ package final class PostgresPool: Sendable {
         defer { timer?.cancel() }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
-                update {
-                    $0.waiters.insert(Waiter(id: id, continuation: continuation), at: isUrgent ? 0 : $0.waiters.count)
-                }
+                let waiter = PoolState.Waiter(id: id, borrower: borrower, continuation: continuation)
+                update { $0.waiters.insert(waiter, at: isUrgent ? 0 : $0.waiters.count) }
                 // A timer that started earlier could expire before it can find the waiter.
                 timer = Task.after(timeout) {
                     self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
@@ -215,10 +181,9 @@ package final class PostgresPool: Sendable {
         }
     }
 
-    /// Opens a connection that has been reserved.
-    /// - Returns: the login's error if no connection is open. All waiting callers get that error, too.
-    @discardableResult
-    private func addConnection(on thread: ConnectionThread?) async -> PostgresError? {
+    /// Opens a connection that has been reserved. If that fails and no connection is open, all waiting callers get the
+    /// login's error.
+    private func addConnection(on thread: ConnectionThread?) async {
         let connection = newConnection(on: thread)
         guard let failure = await connection.open() else {
             update { state in
@@ -227,36 +192,28 @@ package final class PostgresPool: Sendable {
                 state.idle.append(connection)
                 state.capacity.recordSuccess()
             }
-            return nil
+            return
         }
-        let failed: [Waiter]? = update { state in
-            state.opening -= 1
+        let failed: [PoolState.Waiter] = update { state in
+            state.remove(connection, wasOpen: false)
             state.capacity.recordFailure(failure, open: state.open)
-            guard state.open == 0 else { return nil }
-            defer { state.waiters = [] }
-            return state.waiters
+            return state.open == 0 ? exchange(&state.waiters, with: []) : []
         }
-        for waiter in failed ?? [] { waiter.continuation.resume(throwing: failure) }
-        return failed == nil ? nil : failure
+        for waiter in failed { waiter.continuation.resume(throwing: failure) }
     }
 
     /// Applies a change to the state, and rebalances the pool: closes idle connections beyond the capacity, gives the
     /// other idle connections to waiting callers, and opens a connection if callers are still waiting.
     @discardableResult
-    private func update<T>(_ change: (inout State) -> T) -> T {
+    private func update<T>(_ change: (inout PoolState) -> T) -> T {
         var surplus: [PostgresConnection] = []
-        var served: [(Waiter, PostgresConnection)] = []
+        var served: [(PoolState.Waiter, PostgresConnection)] = []
         var mustGrow = false
         let result = state.withLock { state in
             let result = change(&state)
-            while state.open > state.capacity.current, !state.idle.isEmpty {
-                surplus.append(state.idle.removeFirst())
-                state.open -= 1
-            }
-            while !state.waiters.isEmpty, let connection = state.takeAny(nil) {
-                served.append((state.waiters.removeFirst(), connection))
-            }
-            mustGrow = state.waiters.count > state.opening && state.reserve()
+            while let connection = state.takeSurplus() { surplus.append(connection) }
+            while let pair = state.serveWaiter() { served.append(pair) }
+            mustGrow = state.needsConnection && state.reserve(for: nil)
             telemetry.record(used: state.open - state.idle.count, idle: state.idle.count, waiting: state.waiters.count)
             return result
         }

@@ -82,7 +82,11 @@ extension [BackgroundJob] {
     /// Runs the jobs concurrently until all have finished or the task is cancelled.
     package func run(logger: Logger, clock: some Clock<Duration> = ContinuousClock()) async {
         await withDiscardingTaskGroup { group in
-            for job in self { group.addTask { await job.run(logger: logger, clock: clock) } }
+            for job in self {
+                group.addTask {
+                    await PeriodicWork.$isCurrent.withValue(true) { await job.run(logger: logger, clock: clock) }
+                }
+            }
         }
     }
 }

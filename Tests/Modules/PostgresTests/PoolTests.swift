@@ -12,11 +12,10 @@ struct PoolTests {
         let state = Mutex((now: 0, peak: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
     }
 
-    /// Creates a pool whose callers wait for their own login, so that a slow login changes no result.
     private func pool(size: Int, waitTimeout: Duration = .hang) -> PostgresPool {
         PostgresPool(
             url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout,
-            loginWait: .hang, connectSeconds: 60)
+            connectSeconds: 60)
     }
 
     @Test("The fastest response is not that of a statement that has waited in the server")
@@ -103,22 +102,46 @@ struct PoolTests {
         #expect(seen.count == 1)
     }
 
-    @Test("Each connection stays with the thread that used it, unless there is no other")
-    func threads() async throws {
+    @Test("A dedicated connection serves only its thread, even if the pool was full before and others wait")
+    func dedicated() async throws {
         let thread = ConnectionThread(name: "tests")
         defer { thread.stop() }
         let pool = pool(size: 2)
-        func onThread() async throws -> ObjectIdentifier {
-            try await Task(executorPreference: thread) { try await pool.with { ObjectIdentifier($0) } }.value
+        try await pool.with { _ in try await pool.with { _ in } }
+        await Task(executorPreference: thread) { await pool.dedicateConnection() }.value
+        let other = try await pool.with { _ in
+            let other = Task { try await pool.with { await $0.thread === thread } }
+            try await eventually("the other caller waits") { pool.waitingCount == 1 }
+            #expect(
+                try await Task(executorPreference: thread) { try await pool.with { await $0.thread === thread } }.value)
+            return other
         }
-        let theirs = try await onThread()
-        let (ours, last) = try await pool.with { ours in
-            (ObjectIdentifier(ours), try await pool.with { ObjectIdentifier($0) })
+        #expect(try await !other.value)
+    }
+
+    @Test("Periodic work leaves half of the connections to other callers")
+    func periodicWork() async throws {
+        let pool = pool(size: 4)
+        let (record, ends) = (Record(), Counter())
+        try await withThrowingTaskGroup { group in
+            for _ in 0..<6 {
+                group.addTask {
+                    try await PeriodicWork.$isCurrent.withValue(true) {
+                        try await pool.with { _ in
+                            record.state.withLock { $0.now += 1 }
+                            try await eventually("the jobs may end") { ends.value > 0 }
+                        }
+                    }
+                }
+            }
+            try await eventually("two jobs run, and four wait") {
+                record.state.withLock(\.now) == 2 && pool.waitingCount == 4
+            }
+            try await pool.with { _ in try await pool.with { _ in #expect(record.state.withLock(\.now) == 2) } }
+            ends.count()
+            try await group.waitForAll()
         }
-        #expect(ours != theirs)
-        #expect(last == theirs)
-        #expect(try await pool.with { ObjectIdentifier($0) } == ours)
-        #expect(try await onThread() == theirs)
+        #expect(record.state.withLock(\.now) == 6)
     }
 
     @Test("The caller that has waited longest is next")
@@ -164,6 +187,7 @@ struct PoolTests {
     @Test("The wait for a connection times out")
     func waitTimeout() async throws {
         let pool = pool(size: 1, waitTimeout: .milliseconds(100))
+        try await eventually("a connection is open") { (try? await pool.with { _ in }) != nil }
         try await pool.with { _ in
             let error = await #expect(throws: PostgresError.self) { try await pool.with { _ in } }
             #expect(error?.code == .timedOut)
@@ -175,6 +199,7 @@ struct PoolTests {
     @Test("A timeout that expires while the caller joins the queue still ends the wait")
     func immediateTimeout() async throws {
         let pool = pool(size: 1, waitTimeout: .zero)
+        try await eventually("a connection is open") { (try? await pool.with { _ in }) != nil }
         try await pool.with { _ in
             try await withTimeout(.hang) {
                 for _ in 0..<10_000 { try await #require(throws: PostgresError.self) { try await pool.with { _ in } } }

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloPostgres
 import CarameloSupport
 import Foundation
 import Testing
@@ -43,6 +44,27 @@ struct DatabaseLimitTests {
             try await expectWork(system, namedLimit: "too many connections for role")
             // The first replicas release connections for the others.
             try await system.ready()
+        }
+    }
+
+    @Test("periodic jobs that wait for the database hold two connections, and sales use the others")
+    func periodicJobs() async throws {
+        try await TestSystem.with(["booking-intake", "pricing"]) { system in
+            let other = PostgresConnection(url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
+            // Only jobs use these tables while no ordered command arrives.
+            try await other.execute(
+                script: """
+                    BEGIN; SET LOCAL idle_in_transaction_session_timeout = 0;
+                    LOCK refused_keys, refused_events, consumers, checkpoints, leases, inbox
+                    """)
+            let intake = try #require(system.replicas(of: "booking-intake").first)
+            try await eventually("further jobs wait for a connection") {
+                try await intake.get("metrics").body.contains(/db_client_connection_pending_requests\S* [3-9]/)
+            }
+            let blocked = "SELECT count(*) FROM pg_locks l, pg_database d WHERE d.oid = l.database AND NOT granted"
+            #expect(try await system.stored(blocked + " AND datname = current_database()") <= 2)
+            #expect(try await system.book().status == .confirmed)
+            try await other.execute(script: "ROLLBACK")
         }
     }
 
