@@ -11,6 +11,7 @@ struct LetterAPI: Sendable {
     let log: ReplicatedLog
     let fetcher: RecordFetcher
     let service: ServiceContext
+    let exportBuffer = ExportBuffer()
 
     init(log: ReplicatedLog, service: ServiceContext) {
         self.log = log

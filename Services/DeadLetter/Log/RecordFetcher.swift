@@ -9,8 +9,6 @@ actor RecordFetcher {
     private let addresses: [AMQPAddress]
     private let log: ReplicatedLog
     private var connection: StoreConnection?
-    /// The last result, if it was a single large message. An export requests that message again for each chunk.
-    private var last: [Int: AMQPMessage] = [:]
 
     init(addresses: [AMQPAddress], log: ReplicatedLog) {
         self.addresses = addresses
@@ -21,14 +19,13 @@ actor RecordFetcher {
     /// - Throws: `DependencyUnavailable` if the broker is unavailable, a read times out, or the positions belong to an
     ///   old generation.
     func messages(at positions: [Int]) throws -> [Int: AMQPMessage] {
-        if positions.allSatisfy({ last[$0] != nil }) { return last }
+        if positions.isEmpty { return [:] }
         let (generation, starts) = try log.withState { ($0.generation, $0.starts) }
         let wasConnected = connection != nil
         do {
             let current = try connection.take() ?? StoreConnection.open(addresses, "reader")
             let found = try current.messages(at: positions, of: generation, starts)
             connection = current
-            last = found.count == 1 ? found.filter { $0.value.body.count > 1 << 20 } : [:]
             return found
         } catch {
             // The broker closes idle connections, so retry once with a new connection.

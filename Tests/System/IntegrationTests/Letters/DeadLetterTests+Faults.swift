@@ -170,6 +170,22 @@ extension DeadLetterTests {
         }
     }
 
+    @Test("an export of several pages has each letter once and whole, and shows a later change of status")
+    func exportOfPages() async throws {
+        try await TestSystem.with(["dead-letter"]) { system in
+            let bodies = (0..<600).map { "\($0) " + String(repeating: "ñ€", count: $0 % 250 == 1 ? 15_000 : $0 % 50) }
+            try await system.client.publish(bodies.map { makeLetter(Array($0.utf8), reason: "text") }, timeout: .hang)
+            try await eventually("600 letters") { try await count(system) == bodies.count }
+            for status in [LetterStatus.open, .discarded] {
+                let lines = try await command(system, "export", "--status", "all").split(separator: "\n")
+                let letters = try lines.map { try JSON.decode(LetterLine.self, from: Array($0.utf8), limit: .max) }
+                #expect(letters.map { String(decoding: $0.bytes ?? [], as: UTF8.self) }.sorted() == bodies.sorted())
+                #expect(letters.allSatisfy { $0.status == status })
+                if status == .open { _ = try await command(system, "discard", "--reason", "text", "--why", "a test") }
+            }
+        }
+    }
+
     @Test("exported letters are imported unchanged, and a second import adds no duplicates")
     func exportAndImport() async throws {
         let file = TestEnvironment.folder + "/\(UUID().uuidString).jsonl"
