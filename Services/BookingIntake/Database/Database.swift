@@ -29,7 +29,7 @@ struct Database: Sendable {
         address = PostgresConnection.address(inURL: url)
         self.currency = currency
         self.logger = logger
-        locks = LockIsolation(logger: logger)
+        locks = LockIsolation(logger: logger) { [pool] in pool.delay }
     }
 
     /// The same database, with the same connections, whose statements need the admission.

@@ -10,18 +10,25 @@ struct LockTimeout: Error {}
 /// are found. Their keys are remembered, so that these messages are tried separately when they return, and other
 /// messages do not wait again.
 final class LockIsolation: Sendable {
-    /// Well above the time for which the transactions of a healthy replica hold their locks.
-    static let usualWait = Duration.milliseconds(500)
     private static let shortWait = Duration.milliseconds(5)
     /// Limits the remembered keys, because a key is never removed if another replica handles its messages. Forgetting a
     /// key costs only one ``usualWait``.
     private static let maxRemembered = 10_000
 
     private let logger: Logger
+    private let delay: @Sendable () -> Duration
     /// When each key last met a lock.
     private let lockedKeys = Locked<[String: ContinuousClock.Instant]>([:])
 
-    init(logger: Logger) { self.logger = logger }
+    /// - Parameter delay: returns the duration of a round trip to the database.
+    init(logger: Logger, delay: @escaping @Sendable () -> Duration) {
+        self.logger = logger
+        self.delay = delay
+    }
+
+    /// Well above the time for which the transactions of a healthy replica hold their locks, which includes a few round
+    /// trips.
+    private var usualWait: Duration { .milliseconds(500) + min(delay(), .seconds(1)) * 4 }
 
     /// The keys of the messages that still wait for a lock. Such a message is tried again at least every 3 s.
     var waitingKeys: [String] { lockedKeys.withLock { $0 }.filter { .now - $0.value < .seconds(10) }.keys.sorted() }
@@ -37,10 +44,10 @@ final class LockIsolation: Sendable {
         _ batch: [Message], key: (Message) -> String,
         _ handle: ([Message], Duration) async throws -> [Result?]
     ) async throws -> [Result?] {
-        var othersWait = Self.usualWait
+        var othersWait = usualWait
         // Usually no row is locked, and the keys are not needed.
         if !batch.isEmpty, lockedKeys.withLock({ $0.isEmpty }) {
-            do { return try await handle(batch, Self.usualWait) } catch is LockTimeout { othersWait = Self.shortWait }
+            do { return try await handle(batch, usualWait) } catch is LockTimeout { othersWait = Self.shortWait }
         }
         let indicesByKey = Dictionary(grouping: batch.indices) { key(batch[$0]) }
         let suspects = lockedKeys.withLock { locked in indicesByKey.keys.filter { locked[$0] != nil } }

@@ -18,14 +18,22 @@ package final class PostgresPool: Sendable {
     private let telemetry = PoolTelemetry()
     private let state: Locked<PoolState>
 
-    private let responses = Locked<(count: Int, fastest: Duration?)>((0, nil))
+    private let responses = Locked<(count: Int, fastest: Duration?, delay: Duration)>((0, nil, .zero))
 
     /// The number of successful round trips on all connections.
     package var responseCount: Int { responses.withLock(\.count) }
 
     /// The shortest round trip that has ended since the previous call; `nil` if none has ended. It shows the delay of
     /// the network, and not the waits for locks, commits or a free connection.
-    package func takeFastestResponse() -> Duration? { responses.withLock { $0.fastest.take() } }
+    package func takeFastestResponse() -> Duration? {
+        responses.withLock { responses in
+            responses.delay = responses.fastest ?? responses.delay
+            return responses.fastest.take()
+        }
+    }
+
+    /// The latest duration that ``takeFastestResponse()`` has returned.
+    package var delay: Duration { responses.withLock(\.delay) }
 
     var waitingCount: Int { state.withLock { $0.waiters.count } }
 

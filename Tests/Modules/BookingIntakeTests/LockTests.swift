@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloPostgres
 import CarameloRuntime
 import CarameloSupport
 import Testing
@@ -10,6 +11,18 @@ import Testing
     .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct LockTests {
     private static let flightA = "SELECT FROM flights WHERE flight_id = 'A' FOR UPDATE"
+
+    @Test("the wait for a lock outlasts the round trips of a distant replica's transaction")
+    func distance() async throws {
+        try await Intake.with { intake in
+            let database = intake.handlers.database
+            _ = database.pool.takeFastestResponse()
+            try await database.run("SELECT pg_sleep(0.3)")
+            _ = database.pool.takeFastestResponse()
+            let waits = try await database.locks.run(["message"], key: \.self) { _, wait in [wait] }
+            #expect(try #require(waits[0]) > .milliseconds(3 * 300))
+        }
+    }
 
     @Test("a booking delays its own commands only, which keep their order and use no attempt")
     func booking() async throws {
