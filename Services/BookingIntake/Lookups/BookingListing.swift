@@ -25,13 +25,12 @@ struct BookingListing: Sendable {
     /// A page of bookings, by number.
     private func page(_ query: BookingsQuery) async throws -> BookingList {
         let days = query.days.map { clock.time(of: $0) }
-        var first = 0
+        var after = query.after.flatMap { Int($0) } ?? 0
         var last = try await BookingNumbers.last(in: database)
         if let days {
-            first = try await number(at: days.lowerBound.advanced(bySeconds: -Self.maxSkew)) - 1
+            if after <= 0 { after = try await number(at: days.lowerBound.advanced(bySeconds: -Self.maxSkew)) - 1 }
             last = min(last, try await number(at: days.upperBound.advanced(bySeconds: Self.maxSkew)))
         }
-        let after = max(query.after.flatMap { Int($0) } ?? 0, first)
         let end = try await endOfScan(after: after, last: last)
         let publisher = PostgresBinding(.text(query.publisher))
         let status = PostgresBinding(.text(query.status?.rawValue))

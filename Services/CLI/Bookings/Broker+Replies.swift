@@ -26,22 +26,18 @@ extension Broker {
         isEmpty: (Query.Reply) -> Bool = { _ in false }, show: (Query.Reply) -> Void
     ) async throws {
         try checkScope(of: Query.routingKey)
-        var after: String?
-        var isFirst = true
-        var pages = JSONPages()
-        while isFirst || after != nil {
-            let page = query(after)
-            after = nil
-            isFirst = false
-            try await connected { client throws(ClientError) in
-                let answer = try await sendAndPrint(page, to: destination, by: client) { reply, body in
+        try await connected { client throws(ClientError) in
+            var after: String?
+            var pages = JSONPages()
+            repeat {
+                let answer = try await sendAndPrint(query(after), to: destination, by: client) { reply, body in
                     pages.print(body, isEmpty: isEmpty(reply), isLast: next(reply) == nil)
                 }
                 guard case .answered(let value) = answer else { return ExitCode(1) }
                 if !json { show(value) }
                 after = next(value)
-                return .success
-            }
+            } while after != nil
+            return .success
         }
     }
 
