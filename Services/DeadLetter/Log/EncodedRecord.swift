@@ -11,7 +11,7 @@ struct EncodedRecord: Sendable {
     static let maxSize = 128_000
     static let format: UInt8 = 2
     fileprivate static let whole = [format, UInt8(ascii: "E")]
-    fileprivate static let piece = [format, UInt8(ascii: "P")]
+    static let piece = [format, UInt8(ascii: "P")]
 
     /// Distinguishes this record's pieces from the pieces of other records.
     private let id = UInt64.random(in: .min ... .max)

@@ -53,6 +53,8 @@ extension StoreConnection {
             try read(generation.stream, from: next.first - generation.base, to: last - generation.base, prefetch: 100) {
                 message, offset in
                 let position = generation.base + offset
+                // Decoding takes most of the time, and the messages in the gaps need none.
+                guard wanted.contains(position) || message.body.starts(with: EncodedRecord.piece) else { return }
                 let entry = assembler.add(message, at: offset)
                 if let entry, wanted.remove(position) != nil { messages[position] = entry.record.message }
             }

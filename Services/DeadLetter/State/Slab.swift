@@ -8,7 +8,7 @@ struct Slab {
     }
 
     /// The maximum size of one item, in bytes.
-    static let maxSize = 4_096
+    static let maxSize = Int(UInt16.max)
     private static let chunk = 1 << 20
     private var chunks: [[UInt8]] = []
     /// The maximum number of chunks.

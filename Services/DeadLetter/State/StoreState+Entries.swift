@@ -85,8 +85,8 @@ extension StoreState {
         return groups.count - 1
     }
 
-    /// Stores a text, truncated to ``Slab/maxSize`` bytes.
-    private mutating func storeText(_ text: String) -> Slab.Handle? { texts.store(text.utf8.prefix(Slab.maxSize)) }
+    /// Stores a text, truncated to 4 KiB.
+    private mutating func storeText(_ text: String) -> Slab.Handle? { texts.store(text.utf8.prefix(4_096)) }
 
     /// Sets a letter's status, and updates the group's count of unresolved letters.
     mutating func set(_ status: LetterStatus, of index: Int, at time: Timestamp) {

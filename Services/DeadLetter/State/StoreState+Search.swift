@@ -42,16 +42,7 @@ extension StoreState {
             return occurs(in: state.bodies[handle])
         }
 
-        func occurs(in bytes: some BidirectionalCollection<UInt8>) -> Bool {
-            guard let first = text.first else { return true }
-            var rest = bytes[...]
-            while let start = rest.firstIndex(of: first) {
-                rest = rest[start...]
-                if rest.starts(with: text) { return true }
-                rest = rest.dropFirst()
-            }
-            return false
-        }
+        func occurs(in bytes: some RandomAccessCollection<UInt8>) -> Bool { bytes.contains(text) }
     }
 
     /// The result of scanning a range of letters in memory.
