@@ -40,8 +40,7 @@ struct Ledger {
         // there.
         let rows = try await database.run(
             """
-            SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule,
-                zones_of(e.flight_id) AS zones,
+            SELECT e.*, \(milliseconds: "e.at") AS at_ms, f.*,
                 CASE WHEN e.is_refund THEN e.cancelled_by ELSE \(.requestAuthor(of: "e")) END AS author
             FROM (
                 SELECT * FROM (
@@ -51,6 +50,10 @@ struct Ledger {
                     ORDER BY at, number, is_refund LIMIT \(constant: Self.maxScan)) scanned
                 WHERE is_wanted OR place = \(constant: Self.maxScan)
                 ORDER BY at, number, is_refund LIMIT \(constant: Self.maxPageSize)) e
+            LEFT JOIN LATERAL (
+                SELECT origin, \(milliseconds: "departs_at") AS departs_ms,
+                    (SELECT time_zone FROM destinations d WHERE d.destination = origin) AS origin_zone
+                FROM flights WHERE flight_id = e.flight_id LIMIT 1) f ON true
             ORDER BY e.at, e.number, e.is_refund
             """)
         let matching = try rows.filter { try $0.bool("is_wanted") }.map { row in
@@ -149,13 +152,12 @@ extension LedgerEntry {
             price: Price(
                 baseFare: try row.int("base_fare"), discount: try row.int("discount"), tax: try row.int("tax"),
                 petTax: try row.int("pet_tax")))
-        let schedule = Schedule(try row.optionalString("schedule"))
         publisher = try row.optionalString("publisher")
         groupID = try row.optionalString("group_id")
         flightID = try row.optionalString("flight_id")
-        origin = schedule?.origin
-        departsAt = schedule?.departsAt
-        originTimeZone = FlightZones(try row.optionalString("zones"))?.origin
+        origin = try row.optionalString("origin")
+        departsAt = try row.optionalTime("departs_ms")
+        originTimeZone = try row.optionalString("origin_zone")
         switch kind {
         case .sale:
             replaces = try row.optionalString("replaces")
