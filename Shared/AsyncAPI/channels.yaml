@@ -423,7 +423,7 @@ queryOwnSales:
     publisher: {$ref: common.yaml#/parameters/publisher}
 queryRevenue:
   address: query.revenue
-  description: 'From stats to booking-intake: sum the ledger for each route.'
+  description: Sum the ledger for each route or publisher.
   messages:
     queryRevenue: {$ref: requests.yaml#/queryRevenue}
   bindings: {$ref: common.yaml#/channelBindings/bookings}

@@ -434,7 +434,7 @@ querySales:
 queryRevenue:
   name: query.revenue
   title: Revenue query
-  summary: 'From stats to booking-intake: sum the ledger for each route.'
+  summary: Sum the ledger for each route or publisher.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

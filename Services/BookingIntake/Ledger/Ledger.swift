@@ -29,7 +29,11 @@ struct Ledger {
                 if let publisher = query.publisher { filter.publisher = publisher }
                 return query.reply(try await Ledger(filter, clock).page(in: database, for: query.publisher))
             },
-            Handler(\.queryRevenue) { $0.reply(try await Ledger($0.message.ledger, clock).revenue(in: database)) },
+            Handler(\.queryRevenue) { query in
+                let ledger = Ledger(query.message.ledger, clock)
+                guard let by = query.message.by else { return query.reply(try await ledger.revenue(in: database)) }
+                return query.reply(try await ledger.subtotals(by: by, after: query.message.after, in: database))
+            },
         ]
     }
 
@@ -72,40 +76,9 @@ struct Ledger {
         return SalesList(sales: page, currency: database.currency.code, next: next)
     }
 
-    /// The sums for each route.
-    private func revenue(in database: Database) async throws -> RevenueList {
-        let rows = try await database.run(
-            """
-            SELECT origin, destination, sum(sales)::bigint AS sales, sum(refunds)::bigint AS refunds,
-                sum(sold)::bigint AS sold, sum(refunded)::bigint AS refunded, sum(exchanges)::bigint AS exchanges,
-                sum(exchanged)::bigint AS exchanged, count(*) OVER () AS routes
-            FROM (
-                SELECT (SELECT origin FROM flights f WHERE f.flight_id = entries.flight_id), destination,
-                    count(*) FILTER (WHERE NOT is_refund) AS sales, count(*) FILTER (WHERE is_refund) AS refunds,
-                    coalesce(sum(total_price) FILTER (WHERE NOT is_refund), 0) AS sold,
-                    coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded,
-                    count(*) FILTER (WHERE is_refund AND reason = 'exchanged') AS exchanges,
-                    coalesce(sum(total_price) FILTER (WHERE is_refund AND reason = 'exchanged'), 0) AS exchanged
-                FROM \(entries()) WHERE \(matchesFilters) GROUP BY flight_id, destination) by_flight
-            GROUP BY origin, destination ORDER BY sum(sold - refunded) DESC, destination, origin
-            LIMIT \(constant: Listing.maxPageSize)
-            """)
-        let routes = try rows.map { row in
-            var route = RouteRevenue(
-                origin: try row.optionalString("origin"), destination: try row.string("destination"),
-                sales: try row.int("sales"), refunds: try row.int("refunds"), sold: try row.int("sold"),
-                refunded: try row.int("refunded"))
-            route.exchanges = try row.int("exchanges")
-            route.exchanged = try row.int("exchanged")
-            return route
-        }
-        let count = Page.count(of: routes)
-        return RevenueList(routes: Array(routes.prefix(count)), omitted: (try rows.first?.int("routes") ?? 0) - count)
-    }
-
     /// The table `entries`: the sales and refunds of the period that follow the cursor.
     /// - Parameter limit: a clause that is applied separately to the sales and to the refunds.
-    private func entries(limit: PostgresStatement = "") -> PostgresStatement {
+    func entries(limit: PostgresStatement = "") -> PostgresStatement {
         let cursor = query.after.flatMap { LedgerCursor($0) }
         func select(at time: PostgresStatement, kind: LedgerEntry.Kind, where exists: PostgresStatement)
             -> PostgresStatement
@@ -136,7 +109,7 @@ struct Ledger {
     }
 
     /// The query's filters. As in the report, a test destination counts only if the query names that destination.
-    private var matchesFilters: PostgresStatement {
+    var matchesFilters: PostgresStatement {
         let destination: PostgresStatement =
             query.destination.map { "destination = \($0)" } ?? Listing.isNotForTests("destination")
         return query.publisher.map { "(\(destination) AND publisher = \($0)) IS TRUE" } ?? "(\(destination))"

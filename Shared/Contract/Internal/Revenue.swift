@@ -1,5 +1,10 @@
-/// The query `query.revenue`, from stats to booking-intake: the sums of the ledger for each route.
+/// The query `query.revenue`, from stats and `bookings` to booking-intake: the sums of the ledger.
 package struct RevenueQuery: TableMessage {
+    package enum Grouping: String, Codable, CaseIterable, Sendable { case route, publisher }
+
+    /// Selects all lines of this grouping, in pages. Without it, the reply has the routes with the highest revenue.
+    package var by: Grouping?
+    package var after: String?
     package var from: Day?
     package var to: Day?
     package var publisher: String?
@@ -19,6 +24,8 @@ package struct RevenueQuery: TableMessage {
         MessageField(from: \Self.from, to: \.to),
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField("destination", \Self.destination, Rules.destination),
+        MessageField("by", \Self.by, .oneOf()),
+        MessageField("after", \Self.after, Rules.textCursor),
     ]
 }
 
@@ -46,7 +53,40 @@ package struct RouteRevenue: Codable, Sendable, Equatable {
     }
 }
 
-/// The reply to `query.revenue`.
+/// One line of the ledger's sums. The parts of the price are net of refunds.
+package struct LedgerSubtotal: Codable, Sendable, Equatable {
+    /// By publisher, the destination is empty.
+    package let route: RouteRevenue
+    package let publisher: String?
+    package let fare: Int
+    package let discount: Int
+    package let tax: Int
+    package let pets: Int
+
+    package init(route: RouteRevenue, publisher: String?, fare: Int, discount: Int, tax: Int, pets: Int) {
+        self.route = route
+        self.publisher = publisher
+        self.fare = fare
+        self.discount = discount
+        self.tax = tax
+        self.pets = pets
+    }
+}
+
+/// The reply to `query.revenue` with `by`.
+package struct LedgerSubtotals: Codable, Sendable, Equatable {
+    package let lines: [LedgerSubtotal]
+    package let currency: String
+    package let next: String?
+
+    package init(lines: [LedgerSubtotal], currency: String, next: String?) {
+        self.lines = lines
+        self.currency = currency
+        self.next = next
+    }
+}
+
+/// The reply to `query.revenue` without `by`.
 package struct RevenueList: Codable, Sendable, Equatable {
     /// The routes in descending order of `sold − refunded`, as many as fit into a message.
     package let routes: [RouteRevenue]

@@ -97,6 +97,6 @@ package struct TripRoutes: Sendable {
     package let queryRevenue = TypedRoute(
         .query, RoutingKey.queryRevenue, RevenueQuery.read, to: QueueName.searches, from: [.operator],
         documentation: .init(
-            title: "Revenue query", summary: "From stats to booking-intake: sum the ledger for each route.",
+            title: "Revenue query", summary: "Sum the ledger for each route or publisher.",
             isInternal: true))
 }

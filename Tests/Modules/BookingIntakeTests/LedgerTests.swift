@@ -63,6 +63,29 @@ struct LedgerTests {
         }
     }
 
+    @Test("the pages of sums have each route or publisher once, and add up to the entries")
+    func subtotals() async throws {
+        try await Intake.with { intake in
+            try await fill(intake, count: 1_500)
+            try await intake.execute("UPDATE bookings SET destination = 'Place ' || number % 500")
+            for (grouping, count) in [(RevenueQuery.Grouping.route, 500), (.publisher, 2)] {
+                var query = RevenueQuery()
+                query.by = grouping
+                var lines: [LedgerSubtotal] = []
+                repeat {
+                    let message = SampleMessage("query.revenue", JSON.encode(query))
+                    let page = try await intake.handle(message).answer(as: LedgerSubtotals.self)
+                    lines += page.lines
+                    query.after = page.next
+                } while query.after != nil
+                func sum(_ value: (LedgerSubtotal) -> Int) -> Int { lines.map(value).reduce(0, +) }
+                #expect(lines.count == count && Set(lines.map { [$0.route.destination, $0.publisher] }).count == count)
+                #expect([sum(\.route.sales), sum(\.route.refunds), sum(\.route.refunded)] == [1_500, 500, 55_000])
+                #expect([sum(\.fare), sum(\.discount), sum(\.tax), sum(\.pets)] == [100_000, 10_000, 20_000, 0])
+            }
+        }
+    }
+
     @Test("pages have each entry once and in order, also within one millisecond")
     func paging() async throws {
         try await Intake.with { intake in

@@ -57,6 +57,16 @@ struct LedgerSummary: Encodable {
         }
     }
 
+    mutating func add(_ page: LedgerSubtotals) throws(ExitCode) {
+        currency = page.currency
+        for line in page.lines {
+            let route = Subject(origin: line.route.origin, destination: line.route.destination)
+            let subject = grouping == .route ? route : Subject(publisher: line.publisher)
+            try linesBySubject[subject, default: Line(subject: subject)].sums.add(line)
+            try total.add(line)
+        }
+    }
+
     /// Flights are in the order of departure. Other lines are sorted by their total, highest first, and then by name.
     var lines: [Line] {
         func rank(_ line: Line) -> (Timestamp, Int128, String, String, String) {

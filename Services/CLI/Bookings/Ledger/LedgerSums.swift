@@ -31,6 +31,21 @@ struct LedgerSums: Encodable {
         for amount in LedgerAmount.allCases { amounts[amount] = try Self.sum(self[amount], amount.value(in: entry)) }
     }
 
+    /// - Throws: the exit status if a sum overflows.
+    mutating func add(_ line: LedgerSubtotal) throws(ExitCode) {
+        let route = line.route
+        sales += route.sales
+        refunds += route.refunds
+        exchanges += route.exchanges ?? 0
+        exchanged = try Self.sum(exchanged, route.exchanged ?? 0)
+        paidBack = try Self.sum(paidBack, route.refunded - (route.exchanged ?? 0))
+        let parts: [LedgerAmount: Int] = [
+            .fare: line.fare, .discount: line.discount, .tax: line.tax, .petTax: line.pets,
+            .total: route.sold - route.refunded,
+        ]
+        for (amount, value) in parts { amounts[amount] = try Self.sum(self[amount], value) }
+    }
+
     private static func sum(_ first: Int, _ second: Int) throws(ExitCode) -> Int {
         let (sum, overflows) = first.addingReportingOverflow(second)
         guard overflows else { return sum }

@@ -69,7 +69,11 @@ struct SalesCommand: AsyncParsableCommand {
 
     private func sum(by grouping: LedgerSummary.Grouping, into export: SpreadsheetExport?) async throws {
         var summary = LedgerSummary(by: grouping)
-        try await readPages { page, _ throws(ExitCode) in try summary.add(page) }
+        if let pages = try await subtotals(by: grouping) {
+            for page in pages { try summary.add(page) }
+        } else {
+            try await readPages { page, _ throws(ExitCode) in try summary.add(page) }
+        }
         if let export {
             let sheet = summary.sheet(clock: .shown)
             try export.add(sheet.rows, headings: sheet.headings)
@@ -78,6 +82,24 @@ struct SalesCommand: AsyncParsableCommand {
         } else {
             Output.standard.line(Output.standard.styled(title.printable, .bold))
             summary.write(to: .standard, clock: .shown)
+        }
+    }
+
+    /// Lets booking-intake compute the sums, which only an operator may request.
+    /// - Returns: nil if the rows must be read instead. That also explains a refusal of the options.
+    private func subtotals(by grouping: LedgerSummary.Grouping) async throws -> [LedgerSubtotals]? {
+        guard RevenueQuery.Grouping(rawValue: grouping.rawValue) != nil else { return nil }
+        return try await broker.withClient { client throws(ClientError) -> [LedgerSubtotals]? in
+            guard try await client.publisher() == nil else { return nil }
+            var pages: [LedgerSubtotals] = []
+            repeat {
+                let body = JSON.encode(query(after: pages.last?.next, by: grouping))
+                let reply = try await client.ask(RoutingKey.queryRevenue, body, timeout: broker.timeout)
+                guard case .answered(let page)? = try? Answer<LedgerSubtotals>(reply) else { return nil }
+                pages.append(page)
+            } while pages.last?.next != nil
+            if !broker.json { await broker.lookups(on: client).fetchInstallation() }
+            return pages
         }
     }
 
@@ -104,9 +126,10 @@ struct SalesCommand: AsyncParsableCommand {
 
     /// Builds the query for a page. The body also names the publisher, because a login that may not use the publisher's
     /// routing key falls back to the general key.
-    private func query(after: String?) -> Unvalidated<SalesQuery> {
+    private func query(after: String?, by grouping: LedgerSummary.Grouping? = nil) -> Unvalidated<SalesQuery> {
         let fields = [
             "from": from, "to": to, "destination": destination, "publisher": broker.scope?.name, "after": after,
+            "by": grouping?.rawValue,
         ]
         return Unvalidated(fields.mapValues { $0.map(FieldValue.text) })
     }

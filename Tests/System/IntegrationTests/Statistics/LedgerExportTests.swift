@@ -66,6 +66,11 @@ struct LedgerExportTests {
                 #expect(output.contains(",own,") && !output.contains(",other,"), "\(output)")
             }
             #expect(lines(try await system.command("sales --by publisher --output -")).count == 4)
+            // A publisher's command sums the rows itself, whereas an operator's command lets booking-intake do that.
+            for options in ["--by route", "--by publisher --json"] {
+                let own = try await system.command("sales \(options) --publisher \(name)", as: url)
+                #expect(try await system.command("sales \(options) --publisher \(name)") == own)
+            }
         }
     }
 
