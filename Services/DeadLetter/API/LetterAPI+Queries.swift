@@ -13,16 +13,23 @@ extension LetterAPI {
         var lines: [LetterLine] = []
         var size = 0
         var next = request.after
+        var batchSize = 64
         filling: repeat {
-            // Scan in small batches, to avoid fetching many bodies that do not fit into the reply.
-            let wanted = min(limit - lines.count, 64)
-            let scan = try log.withState { [next] in $0.scan(request.selection, back: next, limit: wanted) }
-            let ids = try await completeScan(scan)
+            // The first batch is small, to avoid fetching many bodies that do not fit into the reply. Later batches
+            // grow, because each fetch is costly, and a search may have few matches.
+            let scan = try log.withState { [next, batchSize] in $0.scan(request.selection, back: next, limit: batchSize)
+            }
+            let matches = try await completeScan(scan)
+            let ids = Array(matches.prefix(min(limit - lines.count, 64)))
+            batchSize = matches.count < 64 ? min(batchSize * 2, 4_096) : 64
             let bodies = request.bodies == true ? try await bodies(of: ids, maxSize: Self.maxBodySize) : [:]
             let found = try log.withState { state in
                 state.indices(of: ids).map { (state.letters[$0], state.line($0)) }
             }
-            next = scan.next
+            let rest = try log.withState { state in
+                state.indices(of: matches.dropFirst(ids.count)).first.map { state.letters[$0].position }
+            }
+            next = rest ?? scan.next
             for (entry, known) in found {
                 var line = known
                 line.bytes = bodies[entry.id]

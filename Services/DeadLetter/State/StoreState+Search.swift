@@ -3,7 +3,6 @@ import CarameloContract
 extension StoreState {
     /// A selection whose names have been resolved to indices, so that it can be compared quickly with many letters.
     struct Matcher: Sendable {
-        private let ids: Set<LetterID>?
         // Indices into the string table. -1 stands for a name that no letter has.
         private let queue: Int32?
         private let reason: Int32?
@@ -15,7 +14,6 @@ extension StoreState {
         private let status: LetterSelection.Status
 
         fileprivate init(_ selection: LetterSelection, in state: borrowing StoreState) {
-            ids = selection.ids.map { Set($0.compactMap { LetterID($0) }) }
             queue = selection.queue.map { state.names.index(of: $0) ?? -1 }
             reason = selection.reason.map { state.names.index(of: $0) ?? -1 }
             service = selection.service.map { state.names.index(of: $0) ?? -1 }
@@ -30,7 +28,6 @@ extension StoreState {
         fileprivate func matches(_ entry: borrowing Entry, in state: borrowing StoreState) -> Bool? {
             guard status.includes(entry.status), entry.at >= since else { return false }
             if let until, entry.at >= until { return false }
-            if let ids, !ids.contains(entry.id) { return false }
             if let queue, entry.queue != queue { return false }
             if let reason, entry.reason != reason { return false }
             if let service, entry.service != service { return false }
@@ -74,13 +71,23 @@ extension StoreState {
 
     /// Scans from `position` towards later letters.
     func scan(_ selection: LetterSelection, from position: Int = 0, limit: Int = .max) -> Scan {
-        scan(selection, firstIndex(atOrAfter: position)..<letters.count, limit: limit)
+        let range = firstIndex(atOrAfter: position)..<letters.count
+        guard let named = indices(namedBy: selection, in: range) else { return scan(selection, range, limit: limit) }
+        return scan(selection, named, limit: limit)
     }
 
     /// Scans from `position` towards earlier letters. If `position` is `nil`, the scan starts at the latest letter.
     func scan(_ selection: LetterSelection, back position: Int?, limit: Int) -> Scan {
         let end = position.map { firstIndex(atOrAfter: $0 + 1) } ?? letters.count
+        if let named = indices(namedBy: selection, in: 0..<end) {
+            return scan(selection, named.reversed(), limit: limit)
+        }
         return scan(selection, (0..<end).reversed(), limit: limit)
+    }
+
+    /// The sorted indices of a selection's ids; `nil` if it names no ids.
+    private func indices(namedBy selection: LetterSelection, in range: Range<Int>) -> [Int]? {
+        selection.ids.map { Set(indices(of: $0.compactMap { LetterID($0) })).filter(range.contains).sorted() }
     }
 
     func letter(at position: Int) -> LetterID? {
