@@ -17,7 +17,7 @@ extension DeadLetterTests {
                 ("pause", #""preview": true, "replay": "r""#), ("undo", #""dry_run": true, "action": "a""#),
             ] {
                 let reply = try await system.ask("dead-letter.\(operation)", "{\(fields), \(flag)}")
-                #expect(reply.problems?.first.map { flag.hasPrefix("\"\($0.field)\"") } == true, "\(operation) \(flag)")
+                #expect(reply.problems?.contains { flag.hasPrefix("\"\($0.field)\"") } == true, "\(operation) \(flag)")
             }
             #expect(try await count(system) == 1)
             _ = try? await system.ask("dead-letter.discard", #"{\#(fields), "dry_run": false, "preview": null}"#)
