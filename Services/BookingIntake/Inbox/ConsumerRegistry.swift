@@ -6,7 +6,7 @@ import CarameloRuntime
 ///
 /// Each replica regularly reports its consumers in the table `consumers`. Rows in excess of the broker's count are
 /// deleted. A consumer that has not reported for the failover time is considered lost, because the broker has requeued
-/// its messages by then.
+/// its messages by then. A consumer that was lost before its first report gets a row from the other replicas.
 actor ConsumerRegistry {
     private let inbox: CommandInbox
     private var reported: (ids: [String?], at: ContinuousClock.Instant)?
@@ -60,8 +60,17 @@ actor ConsumerRegistry {
         try await database.run("DELETE FROM consumers WHERE misses > 2")
     }
 
-    /// An SQL expression for how many of the `count` consumers may hold messages. A consumer that has never reported
-    /// counts as live.
+    /// Adds a row for each of the `count` consumers that has none, so that its silence is measured from now on. If the
+    /// consumer reports later, the added row is in excess of the broker's count.
+    static func addUnreported(in queue: String, count: Int) -> PostgresStatement {
+        """
+        INSERT INTO consumers (id, queue, slowness)
+        SELECT \(MessageID.random()) || '.' || n, \(queue), \(GradeComparison.unmeasured)::bigint
+        FROM generate_series((SELECT count(*) FROM consumers WHERE queue = \(queue)) + 1, \(count)) n
+        """
+    }
+
+    /// An SQL expression for how many of the `count` consumers may hold messages.
     static func live(in queue: String, count: Int, failoverTime: Duration) -> PostgresStatement {
         let lost: PostgresStatement = "count(*) FILTER (WHERE silent_seconds > \(Int(failoverTime / .seconds(1))))"
         return "(SELECT least(\(count), greatest(\(count), count(*)) - \(lost)) FROM consumers WHERE queue = \(queue))"

@@ -50,8 +50,11 @@ struct QueueDrain: Sendable {
         let now = try row.time("now_ms")
         guard let counted = await broker.consumers(ofEmpty: queue) else { return nil }
         // A queue with a lease has one live consumer.
-        let live = ConsumerRegistry.live(in: queue, count: counted, failoverTime: failoverTime)
-        let consumers: PostgresStatement = CommandInbox.queues.contains(queue) ? "1" : live
+        var consumers: PostgresStatement = "1"
+        if Self.requestQueues.contains(queue) {
+            try await database.run(ConsumerRegistry.addUnreported(in: queue, count: counted))
+            consumers = ConsumerRegistry.live(in: queue, count: counted, failoverTime: failoverTime)
+        }
         let opened = try await database.run(
             """
             INSERT INTO drains AS d (queue, empty_at, consumers, confirmed_by)

@@ -95,6 +95,30 @@ struct FailoverTests {
             #expect(try await !intake.drains(InboxBroker(consumers: 2)))
         }
     }
+
+    @Test("a drain check waits only for the failover time for a consumer that was lost before its first report")
+    func unreportedConsumer() async throws {
+        try await Intake.with { intake in
+            let survivor = InboxBroker(consumers: 2)
+            try await intake.report([survivor])
+            #expect(try await !intake.drains(survivor))
+            try await intake.report([survivor], rounds: 6)
+            #expect(try await !intake.drains(survivor))
+            try await intake.report([survivor])
+            #expect(try await intake.drains(survivor))
+        }
+    }
+
+    @Test("a drain check waits for a new consumer that has reported only after an earlier check")
+    func lateReport() async throws {
+        try await Intake.with { intake in
+            let replicas = [InboxBroker(consumers: 2), InboxBroker(consumers: 2)]
+            try await intake.report([replicas[0]])
+            #expect(try await !intake.drains(replicas[0]))
+            try await intake.report(replicas, rounds: 10)
+            #expect(try await !intake.drains(replicas[0]))
+        }
+    }
 }
 
 extension Intake {
