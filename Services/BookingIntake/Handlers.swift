@@ -68,8 +68,8 @@ struct Handlers: Sendable {
         let handlers = all
         let prices = Prices(outbox: outbox, settings: sale, counters: counters)
         let others = [
-            QueueName.records, QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists,
-            QueueName.refusedEvents, QueueName.holds,
+            QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists, QueueName.refusedEvents,
+            QueueName.holds,
         ]
         return [
             Subscription(
@@ -82,6 +82,7 @@ struct Handlers: Sendable {
             // The batch size is 1, so that a slow search delays no other reply. Fair queuing needs a larger prefetch.
             Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
             Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
+            Subscription(QueueName.records, handlers: handlers, store: inbox, logins: logins),
             Subscription(QueueName.mails, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }
             + others.map { Subscription($0, handlers: handlers, logins: logins) }

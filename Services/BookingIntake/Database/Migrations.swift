@@ -14,7 +14,7 @@ extension Database {
         Embedded.v15_operations_sql, Embedded.v16_duplicates_sql, Embedded.v17_selling_sql, Embedded.v18_turns_sql,
         Embedded.v19_checkouts_sql, Embedded.v20_footprints_sql, Embedded.v21_trips_sql,
         Embedded.v22_places_sql, Embedded.v23_failover_sql, Embedded.v24_fillfactor_sql, Embedded.v25_slowness_sql,
-        Embedded.v26_hold_uses_sql, Embedded.v27_sellers_sql, Embedded.v28_old_erasures_sql,
+        Embedded.v26_hold_uses_sql, Embedded.v27_sellers_sql, Embedded.v28_old_erasures_sql, Embedded.v29_retries_sql,
     ]
 
     /// Migrates the database to the newest version, and begins an epoch if necessary. Several replicas may call this at

@@ -79,6 +79,10 @@ final class CommandInbox: MessageStore {
         return refusals.map { $0 ?? .stored }
     }
 
+    func expectRetry(in queue: String, after delay: Duration) async throws {
+        if QueueDrain.requestQueues.contains(queue) { try await database.run(QueueDrain.postpone(queue, by: delay)) }
+    }
+
     /// Pauses an executor for up to a second while this replica appends a backlog. Appending has priority: any replica
     /// can execute commands, but only this replica can append them, and fair queuing applies only to commands that are
     /// in the inbox.

@@ -10,7 +10,8 @@ import CarameloRuntime
 /// 2. Each replica that was already consuming at that time handles the messages that it holds, and then confirms.
 /// 3. When the number of confirmations reaches the number of consumers, the queue has drained up to that time.
 ///
-/// A dead or frozen replica does not confirm. The check then times out and begins again.
+/// A dead or frozen replica does not confirm, and no replica confirms while a message is in a retry queue. The check
+/// then times out and begins again.
 struct QueueDrain: Sendable {
     /// The queues whose messages can create a booking.
     static let requestQueues = [QueueName.requests, QueueName.groups, QueueName.records]
@@ -24,6 +25,22 @@ struct QueueDrain: Sendable {
     /// Selects the request queues whose check is in progress.
     static var openChecks: PostgresStatement {
         "SELECT queue FROM drains d WHERE queue = ANY(\(requestQueues)::text[]) AND \(isOpen)"
+    }
+
+    /// The time in `drains d` by which the retried messages are back. A time beyond every retry delay precedes a change
+    /// of the clock.
+    private static let retriesDueAt: PostgresStatement =
+        "CASE WHEN d.retries_due_at < now() + interval '15 minutes' THEN d.retries_due_at END"
+
+    /// Keeps a queue from counting as drained until a message is back from a retry queue. The broker is allowed 5 s
+    /// beyond the delay to move the message.
+    static func postpone(_ queue: String, by delay: Duration) -> PostgresStatement {
+        let milliseconds = Int((delay + .seconds(5)) / .milliseconds(1))
+        return """
+            INSERT INTO drains AS d (queue, consumers, confirmed_by, retries_due_at)
+            VALUES (\(queue), 0, '{}', now() + \(milliseconds)::bigint * interval '1 millisecond')
+            ON CONFLICT (queue) DO UPDATE SET retries_due_at = greatest(excluded.retries_due_at, \(retriesDueAt))
+            """
     }
 
     /// Opens or confirms a check for each queue.
@@ -72,11 +89,12 @@ struct QueueDrain: Sendable {
         let isLast: PostgresStatement = "cardinality(confirmed_by) + 1 >= consumers"
         try await database.run(
             """
-            UPDATE drains SET confirmed_by = confirmed_by || \(name)::text,
+            UPDATE drains d SET confirmed_by = confirmed_by || \(name)::text,
                 drained_at = CASE WHEN \(isLast) THEN empty_at ELSE drained_at END,
                 empty_at = CASE WHEN NOT \(isLast) THEN empty_at END
             WHERE queue = \(queue) AND empty_at = \(time: emptyAt) AND \(name)::text <> ALL(confirmed_by)
                 AND now() - \(milliseconds)::bigint * interval '1 millisecond' < empty_at
+                AND (\(Self.retriesDueAt) >= empty_at) IS NOT TRUE
             """)
     }
 }

@@ -17,7 +17,6 @@ final class DeliveryBuffer: Sendable {
         var lastTaken: Delivery?
         /// How many messages were ready in the queue at the last check.
         var readyInQueue: Int?
-        var retriesDueAt: ContinuousClock.Instant?
     }
     private let state: Locked<State>
     private let usesFairQueuing: Bool
@@ -153,16 +152,6 @@ final class DeliveryBuffer: Sendable {
     var first: Delivery? { state.withLock { $0.deliveries.first } }
     /// How many messages were ready in the queue at the last check; `nil` before the first check.
     var readyInQueue: Int? { state.withLock { $0.readyInQueue } }
-
-    /// The time by which all messages that this process has sent to a retry queue should be back in their queue.
-    var retriesDueAt: ContinuousClock.Instant? { state.withLock { $0.retriesDueAt } }
-
-    /// Records that a message goes to a retry queue. The broker is allowed 5 s beyond the delay to move the message
-    /// back.
-    func recordRetry(after milliseconds: Int) {
-        let time = ContinuousClock.now + .milliseconds(milliseconds) + .seconds(5)
-        state.withLock { $0.retriesDueAt = max(time, $0.retriesDueAt ?? time) }
-    }
 
     /// Records how many messages are ready in the queue.
     func recordReadyInQueue(_ count: Int) { state.withLock { $0.readyInQueue = count } }

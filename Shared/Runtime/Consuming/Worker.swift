@@ -79,10 +79,12 @@ struct Worker: Sendable {
             if let trace { fresh = trace.deliveries }
             let dispositions = fresh.isEmpty ? [] : try await handle(fresh)
             CrashPoints.pass(.stored)
+            if let delay = zip(fresh, dispositions).compactMap(recordRetry).max() {
+                try await subscription.store?.expectRetry(in: subscription.queue, after: delay)
+            }
             var messages: [OutgoingMessage] = []
             for (index, (delivery, disposition)) in zip(fresh, dispositions).enumerated() {
                 let outgoing = service.apply(disposition, to: delivery, broker.replier, isQuery: subscription.isQuery)
-                recordRetry(of: delivery, after: disposition)
                 messages += trace?.conclude(index, disposition, outgoing) ?? outgoing
             }
             if !messages.isEmpty { try await publish(messages) }
@@ -95,17 +97,19 @@ struct Worker: Sendable {
         }
     }
 
-    /// Records a message that will return from a retry queue. Until then its queue does not count as drained.
-    private func recordRetry(of delivery: Delivery, after disposition: Disposition) {
-        if case .setAside = disposition {
-            buffer.recordRetry(after: service.retrySchedule.delays[0].milliseconds)
+    /// Records a message that will return from a retry queue, for the health report.
+    /// - Returns: the message's delay; `nil` if the message is not retried.
+    private func recordRetry(of delivery: Delivery, after disposition: Disposition) -> Duration? {
+        switch disposition {
+        case .setAside:
             workload.recordSetAside()
-        } else if case .retry(let error) = disposition,
-            let delay = service.retrySchedule.delay(after: delivery.attempts)
-        {
-            buffer.recordRetry(after: delay.milliseconds)
-            workload.recordFailure(
-                error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
+            return .milliseconds(service.retrySchedule.delays[0].milliseconds)
+        case .retry(let error):
+            guard let next = service.retrySchedule.delay(after: delivery.attempts) else { return nil }
+            let delay = Duration.milliseconds(next.milliseconds)
+            workload.recordFailure(error, failures: delivery.attempts + 1, retryingIn: delay)
+            return delay
+        default: return nil
         }
     }
 

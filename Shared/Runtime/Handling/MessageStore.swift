@@ -7,6 +7,10 @@ package protocol MessageStore: Sendable {
     /// Stores messages of one queue, in order.
     /// - Returns: a disposition for each message, which is ``Disposition/stored`` unless the message is refused.
     func append(_ batch: [Delivery]) async throws -> [Disposition]
+
+    /// Records that a message of a queue goes to a retry queue, where the stored messages may have to wait for it. The
+    /// message is acknowledged only after this call.
+    func expectRetry(in queue: String, after delay: Duration) async throws
 }
 
 /// The broker operations that the handler of stored messages can use.
@@ -43,7 +47,7 @@ package protocol StoreBroker: Sendable {
     func consumers(ofEmpty queue: String) async -> Int?
 
     /// Waits briefly until this process has handled all messages that the queue has delivered to it so far.
-    /// - Returns: how long this process has been consuming the queue without a pending retry; `nil` if the process does
-    ///   not consume the queue, or has not handled all of those messages yet.
+    /// - Returns: how long this process has been consuming the queue; `nil` if the process does not consume the queue,
+    ///   or has not handled all of those messages yet.
     func flush(_ queue: String) async -> Duration?
 }

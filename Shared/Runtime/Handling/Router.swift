@@ -82,6 +82,7 @@ extension Subscription {
             guard let serialQueue else { return try await router.handle(batch) }
             return try await serialQueue.run { try await router.handle(batch) }
         }
+        self.store = store
     }
 
     /// Moves the messages of a queue into a store, in order. Only the replica that holds the lease consumes the queue.

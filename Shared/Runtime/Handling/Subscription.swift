@@ -39,6 +39,8 @@ package struct Subscription: Sendable {
     let begin: (@Sendable () async -> Void)?
     /// Set if one replica at a time consumes the queue: see ``SingleConsumer``.
     var lease: (any ConsumerLease)?
+    /// Is told of the messages that go to a retry queue.
+    var store: (any MessageStore)?
     /// Whether the handler needs the service's server. If not, consuming continues while that server is unreachable.
     var needsDependency = true
     /// Whether a message that fails repeatedly counts as a stall of the queue.

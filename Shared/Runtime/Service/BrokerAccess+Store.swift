@@ -74,14 +74,9 @@ extension BrokerAccess: StoreBroker {
 }
 
 extension BrokerConnection<ConsumeRole> {
-    /// The consumer's acknowledgements, and the start of the period in which it has been subscribed with none of its
-    /// messages in a retry queue. That time is in the future while a retry is pending. The result is `nil` if the
-    /// consumer is not subscribed.
+    /// The start of the consumer's subscription, and its acknowledgements; `nil` if the consumer is not subscribed.
     fileprivate var progress: (since: ContinuousClock.Instant, acks: AckTracker)? {
-        perform { role, _ in
-            let start = role.machine.subscribedAt
-            return role.machine.isSubscribed ? (max(start, role.buffer.retriesDueAt ?? start), role.machine.acks) : nil
-        } ?? nil
+        perform { role, _ in role.machine.isSubscribed ? (role.machine.subscribedAt, role.machine.acks) : nil } ?? nil
     }
 
     /// Makes a round trip to the queue's leader, whose reply arrives after all deliveries that are in flight.

@@ -109,6 +109,22 @@ struct FailoverTests {
         }
     }
 
+    @Test("a drain check waits for a request in a retry queue, whichever replica has sent it there")
+    func retriedRequest() async throws {
+        try await Intake.with { intake in
+            let (inbox, restarted) = (intake.handlers.inbox, InboxBroker())
+            try await inbox.expectRetry(in: QueueName.requests, after: .seconds(600))
+            try await inbox.expectRetry(in: QueueName.requests, after: .seconds(1))
+            try await intake.execute("UPDATE drains SET retries_due_at = retries_due_at - interval '1 minute'")
+            #expect(try await !intake.drains(restarted))
+            try await intake.execute("UPDATE drains SET retries_due_at = retries_due_at - interval '10 minutes'")
+            #expect(try await intake.drains(restarted))
+            // The clock has been set back.
+            try await intake.execute("UPDATE drains SET retries_due_at = now() + interval '1 year'")
+            #expect(try await intake.drains(restarted))
+        }
+    }
+
     @Test("a drain check waits for a new consumer that has reported only after an earlier check")
     func lateReport() async throws {
         try await Intake.with { intake in
@@ -136,7 +152,7 @@ extension Intake {
 
     /// Whether the confirmation of one replica completes a check.
     fileprivate func drains(_ replica: InboxBroker) async throws -> Bool {
-        try await execute("DELETE FROM drains")
+        try await execute("UPDATE drains SET drained_at = NULL, empty_at = NULL")
         try await QueueDrain(database: handlers.database, failoverTime: .seconds(30)).check(
             [QueueName.requests], replica)
         return try await !handlers.database.run("SELECT queue FROM drains WHERE drained_at IS NOT NULL").isEmpty

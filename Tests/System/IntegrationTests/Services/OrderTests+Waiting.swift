@@ -34,6 +34,25 @@ extension OrderTests {
         }
     }
 
+    @Test("a cancellation waits for a request that is being retried, although booking-intake has restarted")
+    func retriedRequestAfterRestart() async throws {
+        try await TestSystem.with(["booking-intake", "pricing"]) { system in
+            let database = PostgresConnection(url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
+            try await database.execute(script: "ALTER TABLE bookings ADD CONSTRAINT refusal CHECK (request_id <> 'b')")
+            let shop = try Shop(system)
+            try shop.request("b")
+            // The fourth delay is the first that outlasts the grace period.
+            let delays = RetrySchedule(fast: true).delays.dropFirst(3)
+            try await shop.wait("the request has failed four times") {
+                try delays.contains { try shop.counts(of: $0.name)?.messages == 1 }
+            }
+            try await system.replace("booking-intake")
+            try await database.execute(script: "ALTER TABLE bookings DROP CONSTRAINT refusal")
+            await database.close()
+            try await expectCancelled([shop.command("cancel", "b")], shop, system)
+        }
+    }
+
     @Test("a cancellation waits for a request behind a backlog")
     func backlog() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
