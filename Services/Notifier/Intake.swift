@@ -52,7 +52,7 @@ final class RemoteIntake: Intake {
     init(_ service: ServiceContext) {
         let breaker = CircuitBreaker(pause: .seconds(10), pauseAfterRefusal: Self.pauseAfterRefusal) { error in
             service.logger.warning(
-                "query.booking was refused or timed out: mails may be outdated, or go to erased customers",
+                "query.booking has failed: delayed mails wait after a timeout, and are not checked after a refusal",
                 metadata: ["error": "\(error)"])
         }
         let queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)

@@ -33,10 +33,9 @@ struct MailRules: Sendable {
 
     /// A booking's first mail is not checked before sending if its event is younger than this.
     private static let freshSeconds = 1
-    /// While booking-intake is unavailable, a mail whose event is older than this waits instead of being sent unchecked.
+    /// While booking-intake is unavailable, a mail whose event is older than this waits, because its address may have
+    /// been corrected or erased since. A newer mail goes where it would have gone without the outage.
     private static let maxUncheckedSeconds = 60
-    /// When booking-intake has been unavailable for this long, all mails are sent unchecked.
-    private static let maxOutage = Duration.seconds(900)
     static let pastDeparture = MailDecision.skip("the new departure is in the past")
 
     /// The first decision, before any query.
@@ -63,7 +62,7 @@ struct MailRules: Sendable {
             return inTrip.tripKey == nil ? compare(event, with: booking, &memory) : .readTrip(inTrip)
         case .found(let booking): return compare(event, with: booking, &memory)
         case .lost: return .skip("the database has lost this outcome")
-        case .unavailable(let time) where time < Self.maxOutage && isOlder(event, than: Self.maxUncheckedSeconds):
+        case .unavailable where isOlder(event, than: Self.maxUncheckedSeconds):
             return .wait("booking-intake has not confirmed that this mail is still current")
         case .unavailable, .refused: return send(event, &memory)
         }

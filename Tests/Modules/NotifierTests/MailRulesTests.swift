@@ -41,7 +41,7 @@ struct MailRulesTests {
             event: .change(booked.change(to: departed, .flightRescheduled)), lookup: .found(departed)),
         Row(testDescription: "recent, in an outage", expected: "send", age: 30, lookup: .unavailable(for: .zero)),
         Row(testDescription: "old, in an outage", expected: "wait", lookup: .unavailable(for: .zero)),
-        Row(testDescription: "old, in a long outage", expected: "send", lookup: .unavailable(for: .seconds(900))),
+        Row(testDescription: "old, in a long outage", expected: "wait", lookup: .unavailable(for: .seconds(900))),
         Row(testDescription: "without permission to query", expected: "send", lookup: .refused),
     ]
 

@@ -130,13 +130,13 @@ struct OutdatedMailTests {
         #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }
 
-    @Test("waits a limited time for booking-intake, is then sent unchecked, and is checked by any replica")
+    @Test("waits for booking-intake unless it is recent, in which case any replica checks it afterwards")
     func outage() async throws {
         let replica = try replica()
         intake.store(booked.seatLost)
-        intake.setOutage(for: .seconds(60))
-        #expect(summary(try await replica.disposition(on: delivery(booked))) == "for days")
         intake.setOutage(for: .seconds(1_000))
+        #expect(summary(try await replica.disposition(on: delivery(booked))) == "for days")
+        intake.stopClock(at: booked.occurredAt.advanced(bySeconds: 30))
         let check = try #require(published(try await replica.disposition(on: delivery(booked))).first).delivered
         #expect(summary(try await self.replica().disposition(on: check)) == "for days")
         intake.setOutage(for: nil)
