@@ -3,6 +3,9 @@
 /// The server does not announce its limit, and other replicas share that limit. The rate therefore adapts like TCP's
 /// congestion window: each throttled mail lowers it by a fraction, and each accepted mail raises it by a constant. This
 /// works for limits on concurrent mails as well as on mails per second, and gives each replica about the same share.
+///
+/// A reply does not show whether the limit applies to an address, a domain or the account. Only the mails to the
+/// refused address are therefore slowed, unless the sender or recipients in several domains are refused.
 struct SMTPPace {
     typealias Instant = ContinuousClock.Instant
 

@@ -9,7 +9,7 @@ import Glibc
 /// a queue without a leader.
 struct ConsumeRole: ConnectionRole {
     /// Milliseconds for which acknowledgements are collected. The broker flushes each acknowledgement to disk, and on a
-    /// busy disk that delays the next service's messages.
+    /// busy disk that delays the next service's messages. The cost is more redeliveries after a crash.
     private static let ackDelayMilliseconds: Int32 = 50
     /// Reading ahead pauses when no batch has ended for this long, so that other replicas receive the queries.
     private static let maxStall = Duration.milliseconds(500)

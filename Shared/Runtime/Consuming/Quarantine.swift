@@ -9,7 +9,7 @@ import Metrics
 ///
 /// A single requeue does not make a message a suspect, because brokers restart and pods are killed. A message is
 /// quarantined after several requeues. From then on, each *start* of its handling is counted in a header, which is
-/// published before the handling starts.
+/// published before the handling starts, because running out of memory kills the whole container.
 final class Quarantine: Sendable {
     /// The number of requeues after which a message is quarantined.
     static let maxRequeues = 3

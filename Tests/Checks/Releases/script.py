@@ -1,4 +1,4 @@
-"""Runs the lists of commands in the folder `scripts`. A line is `[RELEASE] VERB COMMAND`; see docs/internals/releasing.md."""
+"""Runs the lists of commands in the folder `scripts`. A line is `[RELEASE] VERB COMMAND`; see README.md."""
 
 import json
 import shutil

@@ -108,7 +108,7 @@ extension OrderTests {
         }
     }
 
-    @Test("a cancellation waits for a request whose consumer reports no progress, as in earlier releases")
+    @Test("a cancellation waits for a request that another program holds")
     func silentConsumer() async throws {
         try await TestSystem.with(["pricing"], hasBrokerUsers: false) { system in
             let shop = try Shop(system)
