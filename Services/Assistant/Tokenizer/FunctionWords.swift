@@ -27,7 +27,7 @@ enum FunctionWords {
 
     // The stop word lists of Snowball (snowballstem.org), whole, as PostgreSQL ships them, without accents.
     // Copyright (c) 2001, Dr Martin Porter; (c) 2002, Richard Boulton.
-    // Their BSD 3-Clause licence is in docs/reference/licences.md.
+    // Their BSD 3-Clause licence is in Shared/Packaging/other-works.txt.
     private static let snowballEnglish = """
         i me my myself we our ours ourselves you your yours yourself yourselves he him his himself she her hers
         herself it its itself they them their theirs themselves what which who whom this that these those am is are
