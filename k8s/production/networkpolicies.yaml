@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -51,7 +51,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -88,7 +88,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -125,7 +125,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -162,7 +162,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -199,7 +199,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -115,7 +115,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -136,7 +136,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -178,7 +178,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -247,7 +247,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -289,7 +289,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -331,7 +331,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -354,7 +354,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -370,7 +370,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
 spec:
   selector:
     matchLabels:
@@ -404,7 +404,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
 spec:
   groups:
     - name: caramelo.outcomes
@@ -732,7 +732,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     grafana_dashboard: '1'
 data:
   caramelo-business.json: |
@@ -1248,7 +1248,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     grafana_dashboard: '1'
 data:
   caramelo-pipeline.json: |
@@ -1688,7 +1688,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     grafana_dashboard: '1'
 data:
   caramelo-publishers.json: |
@@ -1912,7 +1912,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
+    app.kubernetes.io/version: 2.0.0
     grafana_dashboard: '1'
 data:
   caramelo-reliability.json: |

@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -158,8 +158,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -181,8 +181,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -222,8 +222,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -263,8 +263,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -304,8 +304,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -345,8 +345,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -363,8 +363,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -383,8 +383,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -406,8 +406,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -421,8 +421,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -596,8 +596,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -625,8 +625,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -640,8 +640,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -829,8 +829,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -910,8 +910,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -926,8 +926,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.4.0
-            app.kubernetes.io/version: 1.4.0
+            helm.sh/chart: caramelo-2.0.0
+            app.kubernetes.io/version: 2.0.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1045,8 +1045,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1060,8 +1060,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-1.4.0
-        app.kubernetes.io/version: 1.4.0
+        helm.sh/chart: caramelo-2.0.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1074,8 +1074,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-1.4.0
-            app.kubernetes.io/version: 1.4.0
+            helm.sh/chart: caramelo-2.0.0
+            app.kubernetes.io/version: 2.0.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1171,8 +1171,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1214,8 +1214,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
-    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.0.0
     release: prometheus
 spec:
   groups:
@@ -1250,8 +1250,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
-    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.0.0
     release: prometheus
 spec:
   selector:
@@ -1288,8 +1288,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
-    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.0.0
     release: prometheus
 spec:
   groups:
@@ -1619,8 +1619,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 1.4.0
-    helm.sh/chart: caramelo-1.4.0
+    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.0.0
     release: prometheus
 spec:
   selector:
@@ -1648,8 +1648,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1700,8 +1700,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1764,8 +1764,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1814,8 +1814,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1870,8 +1870,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1925,8 +1925,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1975,8 +1975,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2032,8 +2032,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2065,8 +2065,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2159,8 +2159,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2197,8 +2197,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2220,8 +2220,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2253,8 +2253,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2277,8 +2277,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2307,8 +2307,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2335,8 +2335,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2447,8 +2447,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2472,7 +2472,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2638,8 +2638,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2653,8 +2653,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2675,8 +2675,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2700,7 +2700,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2854,8 +2854,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2869,8 +2869,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2891,8 +2891,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2916,7 +2916,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3075,8 +3075,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3090,8 +3090,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3112,8 +3112,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3136,7 +3136,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3302,8 +3302,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3317,8 +3317,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3339,8 +3339,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3364,7 +3364,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3528,8 +3528,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3543,8 +3543,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3565,8 +3565,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3590,7 +3590,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3747,8 +3747,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3762,8 +3762,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3784,8 +3784,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3809,7 +3809,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 1.4.0
+        app.kubernetes.io/version: 2.0.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -4042,8 +4042,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4057,8 +4057,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-1.4.0
-    app.kubernetes.io/version: 1.4.0
+    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.0.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
