@@ -152,5 +152,7 @@ declare_long_tests() {
     part long kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
     part long compose release root,artifacts "The release's image and Compose project" \
         run_check Containers/check "$release_files"
+    part long compose release root,artifacts,previous "An upgrade with Compose, and a rollback" \
+        run_check Containers/upgrade "$release_files" "$(previous_files)"
     part long containers none - "The image built by Docker, and docker-compose.yml" run_check Containers/check
 }

@@ -9,6 +9,8 @@ readonly services
 declare -A running=()
 trap finish EXIT
 trap 'exit 130' INT TERM HUP
+# shellcheck source=Tests/Checks/steps.bash
+source Tests/Checks/steps.bash
 
 finish() {
     trap '' INT TERM HUP
@@ -20,25 +22,6 @@ finish() {
 
 inside() {
     chroot "$root" env -i HOME=/root PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin DEBIAN_FRONTEND=noninteractive "$@"
-}
-
-# Prints OK or ends with the command's output: expect WHAT COMMAND...
-expect() {
-    if "${@:2}" >"$work/output" 2>&1; then
-        echo "ok      $1"
-    else
-        cat "$work/output" "$work"/*.log 2>/dev/null || true
-        echo "FAILED  $1"
-        exit 1
-    fi
-}
-
-eventually() {
-    local end=$((SECONDS + 300))
-    until "$@"; do
-        ((SECONDS < end)) || return 1
-        sleep 0.5
-    done
 }
 
 # Sets a variable in a file of settings: set_variable FILE NAME VALUE
