@@ -9,7 +9,7 @@ import re
 from pathlib import Path
 from typing import Any, Iterator
 
-from harness import psql
+from harness import ROOT, psql
 
 # Those that stay small, or are read whole once an hour; see docs/operating/sizing.md.
 SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "drains", "forgotten", "group_askers", "leases",
@@ -17,6 +17,8 @@ SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "dr
                 "schema_versions", "unannounced"}
 # This filter discards only the rows of destinations for tests, whose number does not grow with the airline's business.
 OMITS_TESTS = re.compile(r"\(NOT starts_with\((\w+\.)?destination, \$\d+\)\)")
+# A migration runs once, and may have to visit every row.
+MIGRATIONS = {path.read_text(encoding="utf-8").strip() for path in (ROOT / "Services/BookingIntake/Database/Migrations").glob("*.sql")}
 # Idle services run far fewer different statements, and the tests in Live cause more.
 MIN_STATEMENTS = 100
 
@@ -59,7 +61,7 @@ def test_every_statement_uses_an_index(running):
     partial = set(psql(running.env["DATABASE_URL"], "SELECT indexrelid::regclass FROM pg_index WHERE indpred IS NOT NULL").split())
     found: dict[str, set[str]] = {}
     for text, plan in logged_plans(running.servers.postgres_log):
-        if "pg_" not in text:  # PostgreSQL's own tables
+        if "pg_" not in text and text.strip() not in MIGRATIONS:  # pg_: PostgreSQL's own tables
             found.setdefault(" ".join(text.split()), set()).update(faults(plan, partial))
     wrong = [f"{', '.join(sorted(problems))}: {statement[:1500]}" for statement, problems in found.items() if problems]
     assert not wrong, "\n".join(wrong)
