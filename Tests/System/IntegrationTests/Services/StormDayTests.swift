@@ -40,6 +40,15 @@ struct StormDayTests {
             "SELECT count(*) FROM mails JOIN bookings ON number = booking_number WHERE request_id = '\(id)'")
     }
 
+    /// Waits until the refused mails are given up, which happens only while other customers receive their mails.
+    private func awaitDeadLetters(_ count: Int, _ system: TestSystem) async throws {
+        try await eventually("the mails are dead letters") {
+            try await system.command(
+                "request --name Other --age 40 --email \(UUID())@agency.example --destination Cartagena")
+            return try await system.deadLetters().count == count
+        }
+    }
+
     @Test("lists a moved passenger whose mail has failed, until her address is corrected")
     func failedMail() async throws {
         try await withAirline { system, _ in
@@ -92,7 +101,7 @@ struct StormDayTests {
     func unattendedErasure() async throws {
         try await withAirline { system, _ in
             try await sell("berta", "berta@example.com", system)
-            try await eventually("the mails are dead letters") { try await system.deadLetters().count == 2 }
+            try await awaitDeadLetters(2, system)
             system.replicas(of: "dead-letter")[0].signal(SIGKILL)
             await system.replicas(of: "dead-letter")[0].end()
             let shop = try Shop(system, .bare)
@@ -109,7 +118,7 @@ struct StormDayTests {
             // The mails fail, so each booking has a dead letter.
             let address = "office@example.com"
             for id in ["carmen", "tomas", "luis"] { try await sell(id, address, system) }
-            try await eventually("the mails are dead letters") { try await system.deadLetters().count == 4 }
+            try await awaitDeadLetters(4, system)
             #expect(try await system.command("forget \(address) --trip carmen", status: 1).contains("add --force"))
             #expect(try await system.deadLetters().count == 4)
             try await system.command("flight schedule A --departs 2020-01-01T00:00:00Z --force --yes")
@@ -119,13 +128,13 @@ struct StormDayTests {
             try await system.onTerminal("forget \(address)", typing: "n\n", status: 1)
             #expect(
                 try await system.command("forget \(address) --booking other", status: 2).contains("no booking other"))
-            #expect(try await system.bookings("passenger_name IS NOT NULL") == 3)
+            #expect(try await system.bookings("flight_id = 'A' AND passenger_name IS NOT NULL") == 3)
 
             #expect(try await system.command("forget \(address) --trip carmen").contains("2 dead letters were purged"))
             #expect(try await system.bookings("passenger_name IN ('Tomas', 'Luis')") == 2)
             #expect(try await system.deadLetters().count == 2)
             try await system.onTerminal("forget \(address)", typing: "y\n")
-            #expect(try await system.bookings("passenger_name IS NOT NULL") == 0)
+            #expect(try await system.bookings("flight_id = 'A' AND passenger_name IS NOT NULL") == 0)
             #expect(try await system.deadLetters().isEmpty)
         }
     }
