@@ -44,7 +44,7 @@ struct Maintenance: ParsableArguments {
             return Self.plan(
                 handlers, migrates: false, done: "the database was adopted", failed: "the database was not adopted"
             ) { _ in
-                ["database": "\(handlers.database.address)", "former": "\(try await admission.adopt() ?? "none")"]
+                ["database": "\(handlers.database.address)", "former": "\(try await Self.adopt(admission) ?? "none")"]
             }
         }
         if let publishSince {
@@ -57,6 +57,19 @@ struct Maintenance: ParsableArguments {
         return Self.plan(handlers, done: "a new epoch was started", failed: "no new epoch was started") { _ in
             try await handlers.database.beginEpoch(lostSince: lostSince)
             return [:]
+        }
+    }
+
+    /// Adopts the database, and waits briefly for unavailable servers. The manual runs this in a pod that has just
+    /// started, whose connections the cluster's network may still refuse.
+    private static func adopt(_ admission: Admission) async throws -> String? {
+        let deadline = ContinuousClock.now + .seconds(20)
+        while true {
+            do {
+                return try await admission.adopt()
+            } catch is DependencyUnavailable where .now < deadline {
+                try await Task.sleep(for: .seconds(1))
+            }
         }
     }
 

@@ -56,6 +56,26 @@ struct OtherDatabaseTests {
         }
     }
 
+    @Test("is adopted although the broker refuses the first connections")
+    func lateBroker() async throws {
+        try await TestSystem.with { system in
+            var url = try #require(URLComponents(string: system.amqpURL(of: "booking-intake")))
+            let (port, address) = (try #require(url.port), try await MovingAddress(to: try FreePort.take()))
+            url.port = address.port
+            let file = "\(TestEnvironment.folder)/\(system.name)-adoption.log"
+            let log = try openLog(file)
+            let command = try ChildProgram(
+                [TestEnvironment.binaries + "/booking-intake", "--adopt-database"],
+                environment: system.environment.merging(["AMQP_URL": try #require(url.string)]) { $1 },
+                in: TestEnvironment.folder, output: log, errors: log)
+            try await eventually("it is refused") {
+                try String(contentsOfFile: file, encoding: .utf8).contains("database record")
+            }
+            try address.move(to: port)
+            #expect(await command.ended() == 0)
+        }
+    }
+
     @Test("stays refused when the broker loses its record, and after VACUUM FULL of the right database")
     func lostRecord() async throws {
         try await TestSystem.with(hasBrokerUsers: false, isLong: true) { system in
