@@ -18,14 +18,21 @@ import publishers  # noqa: E402
 from services import ALL, DEFAULT, OPTIONAL  # noqa: E402
 
 ALERTS = "helm/caramelo/files/alerts.yaml"
+PIPELINE = "helm/caramelo/files/dashboards/pipeline.json"
+QUEUES = yaml.safe_load((output.ROOT / "Shared" / "AsyncAPI" / "queues.yaml").read_text(encoding="utf-8")).values()
+
+
+def streams() -> str:
+    """A regular expression for the streams, whose messages count as ready even after they have been read."""
+    return "|".join(channel["address"].replace(".", "[.]") + ".*" for channel in QUEUES
+                    if channel["x-queue"]["arguments"]["x-queue-type"] == "stream")
 
 
 def no_consumer_expression() -> str:
     """The expression of CarameloNoConsumer, as a YAML block."""
-    channels = yaml.safe_load((output.ROOT / "Shared" / "AsyncAPI" / "queues.yaml").read_text(encoding="utf-8"))
     # A stream is read only now and then. Retry and quarantine queues name no consumer. No booking waits for a health
     # query, so its queue wakes nobody.
-    consumers = {channel["address"]: channel["x-queue"].get("consumer") for channel in channels.values()
+    consumers = {channel["address"]: channel["x-queue"].get("consumer") for channel in QUEUES
                  if channel["x-queue"]["arguments"]["x-queue-type"] != "stream"
                  and not channel["address"].endswith(".health")}
 
@@ -72,7 +79,11 @@ def places() -> list[tuple[str, str, str]]:
         (ALERTS, r"alert: CarameloServiceMissing\n(?: *#.*\n)* *expr: (.*\n(?: {10}.*\n)*)", missing_service_expression()),
         (ALERTS, r'"dead-letters\|\((.*?)\)', "|".join(ALL)),
         (ALERTS, r'\(up\{service=~"(.*?)"', "|".join(ALL)),
-        ("helm/caramelo/files/dashboards/pipeline.json", r'\(up\{service=~\\"(.*?)\\"', "|".join(ALL)),
+        (ALERTS, r'alert: CarameloPhantomConsumer\n(?:.*\n)*? +queue!~"(.*?)"', streams()),
+        (ALERTS, r'messages_ready\{queue!~"retry[^|]*\|(.*?)"', streams()),
+        (PIPELINE, r'messages_ready\{queue!~.*?quarantine\|(.*?)\\"', streams()),
+        (PIPELINE, r'consumers\{queue!~.*?quarantine\|(.*?)\\"', streams()),
+        (PIPELINE, r'\(up\{service=~\\"(.*?)\\"', "|".join(ALL)),
         ("helm/caramelo/values.schema.json", r'((?:^ {8}"[\w-]+": \{"\$ref": "#/\$defs/service"\},?\n)+)',
          ",\n".join(each('        "NAME": {"$ref": "#/$defs/service"}', ALL)) + "\n"),
         ("helm/publishers", r"^readonly RESERVED_NAMES='(.*)'", " ".join(publishers.RESERVED_NAMES)),

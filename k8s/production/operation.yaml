@@ -527,7 +527,7 @@ spec:
             description: What arrives there waits; nothing is lost.
             runbook_url: helm/README.md#caramelonoconsumer
         - alert: CarameloPhantomConsumer
-          expr: max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{ queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*", queue!~"dead-letter[.]store.*"}[1m])) > 0 and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          expr: max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{ queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*", queue!~"booking-intake[.]database.*|dead-letter[.]store.*"}[1m])) > 0 and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
           for: 2m
           labels:
             severity: critical
@@ -547,7 +547,7 @@ spec:
             description: They wait for a server that is away, which /readyz names, or hang.
             runbook_url: helm/README.md#caramelonoprogress
         - alert: CarameloBacklogGrows
-          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|booking-intake[.]database.*|dead-letter[.]store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
           for: 10m
           labels:
             severity: warning
@@ -1349,7 +1349,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake\\\\.database|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake[.]database.*|dead-letter[.]store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1463,7 +1463,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake\\\\.database|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|booking-intake[.]database.*|dead-letter[.]store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],

@@ -152,6 +152,20 @@ tests:
         eval_time: 22m
         exp_samples: []
 
+  - name: the streams keep the messages that their consumers have read
+    interval: 30s
+    input_series:
+      - {series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="booking-intake.database"}', values: '2x100'}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="booking-intake.database"}', values: '1000+1x100'}
+      - {series: 'rabbitmq_detailed_queue_messages_unacked{vhost="/",queue="booking-intake.database"}', values: '0x100'}
+      - {series: 'rabbitmq_detailed_queue_consumers{vhost="/",queue="dead-letter.store.0455ef92"}', values: '2x100'}
+      - {series: 'rabbitmq_detailed_queue_messages_ready{vhost="/",queue="dead-letter.store.0455ef92"}', values: '1000+1x100'}
+      - {series: 'rabbitmq_detailed_queue_messages_unacked{vhost="/",queue="dead-letter.store.0455ef92"}', values: '0x100'}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 30m
+        exp_samples: []
+
   - name: a lost consumer
     interval: 30s
     input_series:

@@ -151,11 +151,11 @@ groups:
           runbook_url: helm/README.md#caramelonoconsumer
       - alert: CarameloPhantomConsumer
         # A consumer holds nothing and gets nothing, although messages wait. That is normal for a stream, and may be
-        # normal for other applications' queues. ./dev generate writes the list of services.
+        # normal for other applications' queues. ./dev generate writes the lists of services and streams.
         expr: >-
           max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{
           queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*",
-          queue!~"dead-letter[.]store.*"}[1m])) > 0
+          queue!~"booking-intake[.]database.*|dead-letter[.]store.*"}[1m])) > 0
           and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0
           and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
         for: 2m
@@ -185,7 +185,7 @@ groups:
           runbook_url: helm/README.md#caramelonoprogress
       - alert: CarameloBacklogGrows
         expr: >-
-          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|booking-intake[.]database.*|dead-letter[.]store.*"}) > 1000
           and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
         for: 10m
         labels: {severity: warning}

@@ -1413,7 +1413,7 @@ spec:
             description: What arrives there waits; nothing is lost.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoconsumer
         - alert: CarameloPhantomConsumer
-          expr: max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{ queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*", queue!~"dead-letter[.]store.*"}[1m])) > 0 and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          expr: max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{ queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*", queue!~"booking-intake[.]database.*|dead-letter[.]store.*"}[1m])) > 0 and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
           for: 2m
           labels:
             severity: critical
@@ -1433,7 +1433,7 @@ spec:
             description: They wait for a server that is away, which /readyz names, or hang.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoprogress
         - alert: CarameloBacklogGrows
-          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|booking-intake[.]database.*|dead-letter[.]store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
           for: 10m
           labels:
             severity: warning
