@@ -21,18 +21,19 @@ enum UnknownFields {
 
     private static func problem(with name: String, among fields: [String]) -> String {
         if DryRun.isName(name) { return DryRun.unsupported }
-        guard let nearest = fields.min(by: { distance(name, $0) < distance(name, $1) }) else {
+        let candidates = fields.map { (field: $0, distance: distance(name, $0)) }
+        guard let nearest = candidates.min(by: { $0.distance < $1.distance })?.field else {
             return "is not a known field; this message has no fields"
         }
         if Spellings.folded(name) == Spellings.folded(nearest) { return "is a second spelling of \(nearest)" }
         return "is not a known field; the nearest known field is \(nearest)"
     }
 
-    /// The share of the letters of two names that they do not have in common, plus 1 unless they share a word.
+    /// The typos by which two names differ, for each letter of the longer name, plus 1 unless they share a word.
     private static func distance(_ name: String, _ field: String) -> Double {
         let (left, right) = (Spellings.folded(name), Spellings.folded(field))
         let sharesWord = name.split(separator: "_").contains(where: field.split(separator: "_").contains)
-        return Double(left.difference(from: right).count) / Double(left.count + right.count) + (sharesWord ? 0 : 1)
+        return Double(Text.editDistance(right, left)) / Double(max(left.count, right.count)) + (sharesWord ? 0 : 1)
     }
 
     /// A name as it is stored and sent: truncated, and without control characters, since PostgreSQL refuses U+0000.
