@@ -93,7 +93,7 @@ struct StormDayTests {
 
             let ledger = try await system.ask("query.sales", "{}", as: SalesList.self).sales
             #expect(ledger.map(\.totalPrice) == [10_900_000, -10_900_000, 10_900_000])
-            #expect(ledger.allSatisfy { $0.by == "guest" && $0.publisher == "bookings" })
+            #expect(ledger.allSatisfy { $0.by == system.login && $0.publisher == "bookings" })
         }
     }
 
