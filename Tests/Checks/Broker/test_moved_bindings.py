@@ -37,8 +37,8 @@ def test_services_give_a_new_installation_only_the_new_bindings(system, services
 
 def test_services_declare_the_bindings_that_the_setup_has_chosen(system):
     system.start_all(["booking-intake"])
-    for options, expected in (["--bindings", "1.4"], FORMER), ([], MOVED):
-        done = run("bookings", *SETUP, *options, env=system.env)
+    for release, expected in ("1.4", FORMER), ("2.0", MOVED):
+        done = run("bookings", *SETUP, "--bindings", release, env=system.env)
         assert (done.returncode, done.stderr) == (0, "")
         for key, queue in expected:
             system.servers.api("DELETE", "bindings", system.name, "e", "bookings", "q", queue, key)
@@ -48,7 +48,7 @@ def test_services_declare_the_bindings_that_the_setup_has_chosen(system):
             system.stop_all()
 
 
-def test_setup_moves_the_bindings_only_without_a_service_of_1_4(broker):
+def test_setup_moves_the_bindings_only_if_all_services_are_new(broker):
     new = broker.snapshot()
     broker.bookings(*SETUP, "--bindings", "1.4")
     assert bound(broker.api) == FORMER
@@ -62,8 +62,14 @@ def test_setup_moves_the_bindings_only_without_a_service_of_1_4(broker):
     findings = [json.loads(line) for line in broker.run("dead-letter", "doctor", "--json", AMQP_TOPOLOGY="check").stdout.splitlines()]
     assert [finding["subject"] for finding in findings if finding["subject"].startswith("binding")] == ["bindings of 1.4"]
 
+    # The services of 1.4 are stopped, and may start again.
     with broker.connect("upstream"):
-        steps = eventually(lambda: broker.bookings(*SETUP, "--dry-run"), "the broker notices the closed connection")
+        eventually(lambda: "no service is connected" in broker.run("bookings", *SETUP).stderr,
+                   "the broker notices the closed connection")
+    assert broker.snapshot() == former
+
+    with broker.connect("pricing", product="rabbitmq-c", connection_name="inspection", caramelo_bindings=2):
+        steps = broker.bookings(*SETUP, "--dry-run")
         assert broker.snapshot() == former
         assert broker.bookings(*SETUP) == steps
     assert [step["action"] for step in steps] == ["create"] * 4 + ["delete"] * 3

@@ -36,7 +36,11 @@ struct BindingMove {
         }
         let consequence = "so cancellations without a name and booking.resend are not ordered yet"
         switch census {
-        case .noService, .onlyCurrent: warning = nil
+        case .onlyCurrent: warning = nil
+        case .noService:
+            warning =
+                "no service is connected, and those of 1.4 may start again, \(consequence); "
+                + "repeat the setup when the services of 2.0 are running"
         case .someOf1_4:
             warning = "services of 1.4 are connected, \(consequence); repeat the setup after the upgrade"
         case .unknown:

@@ -13,7 +13,7 @@ enum ServiceCensus {
     /// How often the connections are read, once per second, until all are described. By default, that takes 5 s.
     private static let attempts = 20
 
-    /// The list of open connections is exact, but their client properties come from the statistics, which lag.
+    /// The client properties of the open connections come from the statistics, which lag.
     init(of host: VirtualHost) throws {
         var undescribed = try Self.openConnections(of: host)
         for _ in 0..<Self.attempts {
@@ -35,8 +35,12 @@ enum ServiceCensus {
         self = .unknown
     }
 
+    /// Only the list for a user is exact in all versions. The general list adds other authentication backends' users.
     private static func openConnections(of host: VirtualHost) throws -> Set<String> {
-        let list = try host.api.objects(in: host.api.send("GET", ["connections"], query: "disable_stats=true"))
+        var list = try host.api.read("connections") ?? []
+        for user in (try host.api.read("users") ?? []).map(BrokerResource.init) {
+            list += try host.api.read("connections", "username", user.name) ?? []
+        }
         return Set(list.map(BrokerResource.init).filter { $0.text("vhost") == host.name }.map(\.name))
     }
 
