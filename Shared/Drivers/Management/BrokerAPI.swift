@@ -65,14 +65,11 @@ package final class BrokerAPI {
     /// Sends a request and returns the response's body.
     /// - Throws: ``Failure`` with the broker's reason, unless the status indicates success.
     @discardableResult
-    package func send(
-        _ method: String, _ path: [String], query: String? = nil, json: String? = nil
-    ) throws(Failure) -> [UInt8] {
-        let url = address(path) + (query.map { "?" + $0 } ?? "")
+    package func send(_ method: String, _ path: [String], json: String? = nil) throws(Failure) -> [UInt8] {
         let status: Int
         let body: [UInt8]
         do throws(HTTPClient.Failure) {
-            (status, body) = try client.ask(url, posting: json, method: method)
+            (status, body) = try client.ask(address(path), posting: json, method: method)
         } catch {
             throw Failure(description: "can't reach \(base): \(error)")
         }
