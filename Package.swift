@@ -167,16 +167,13 @@ let package = Package(
             [
                 "CarameloAMQP", "CarameloCGlibc", "CarameloConnections", "CarameloContract", "CarameloZlib",
                 "CarameloLocking", "CarameloTime", log, metrics, coreMetrics, lifecycle, tracing, signals, nioCore,
-                nioHTTP, subprocess,
-                system,
-                .product(name: "NIOPosix", package: "swift-nio"),
+                nioHTTP, subprocess, system, .product(name: "NIOPosix", package: "swift-nio"),
             ], except: ["Health/SlowReplicas.md"]),
         .target(
             name: "CarameloWebPages",
             dependencies: [
                 "CarameloCCrypto", "CarameloContract", "CarameloEncodings", "CarameloHTML", "CarameloLanguages",
-                "CarameloLocking",
-                "CarameloRuntime", log,
+                "CarameloLocking", "CarameloRuntime", log,
             ],
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 
@@ -193,16 +190,10 @@ let package = Package(
             ], hasFiles: true),
         service(
             "Assistant",
-            [
-                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloHTTP",
-                "CarameloLanguages",
-            ]),
+            ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloHTTP", "CarameloLanguages"]),
         service(
             "Notifier",
-            [
-                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloLanguages",
-                "CarameloSMTP", lifecycle,
-            ]),
+            ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloLanguages", "CarameloSMTP", lifecycle]),
         service(
             "DeadLetter",
             [
