@@ -14,7 +14,7 @@ extension Diagnosis {
             add(
                 "bindings of 1.4",
                 "still route \(unmovedKeys.joined(separator: ", ")): these commands can overtake earlier commands",
-                fix: "when no service of 1.4 is left, \(Self.runSetup)")
+                fix: "when only services of 2.0 are running, \(Self.runSetup)")
         }
         for declared in topology.bindings where !has(declared) && !unmovedKeys.contains(declared.routingKey) {
             add(

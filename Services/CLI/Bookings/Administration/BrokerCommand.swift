@@ -19,8 +19,8 @@ struct BrokerCommand: ParsableCommand {
                 passwords, and does not resume paused publishers. Permissions that were removed or edited are reset \
                 only for users whose variable is set.
 
-                Run it again after an upgrade from 1.4. When no service of 1.4 is connected, the command moves the \
-                bindings of booking.cancel, booking.group_cancel and booking.resend. It deletes nothing else.
+                Run it again after an upgrade from 1.4. When only services of 2.0 are running, the command moves \
+                the bindings of booking.cancel, booking.group_cancel and booking.resend. It deletes nothing else.
 
                 To create a user, set its variable to the AMQP URL with which that user will connect: \
                 \(ShippedDefinitions.users.map { ServiceLogin.variable(for: $0.name) }.joined(separator: ", ")).
