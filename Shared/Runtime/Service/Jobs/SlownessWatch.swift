@@ -23,9 +23,9 @@ struct SlownessWatch: Sendable {
 
     private func measure() async {
         let previousGrade = health.grade
-        // The interval varies, because a CPU quota is renewed periodically, and a fixed interval could always meet the
-        // start of a period.
-        let due = ContinuousClock.now + .milliseconds(Int.random(in: 900..<1_100))
+        // The interval varies by a whole second, which is the longest period of a CPU quota. With less variation, the
+        // measurements of a throttled process would often fall just before its next period, and see no delay.
+        let due = ContinuousClock.now + .milliseconds(Int.random(in: 500..<1_500))
         guard (try? await Task.sleep(until: due, clock: .continuous)) != nil else { return }
         defer { updateConsumers(previousGrade: previousGrade) }
         guard let serverDelay = health.serverDelay else { return }
