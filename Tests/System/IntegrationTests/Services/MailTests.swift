@@ -97,17 +97,18 @@ struct MailTests {
             var request = SampleRequest()
             request.email = "refused@example.com"
             let id = try await system.book(request).requestID
-            func expectLast(_ step: String) async throws {
-                try await eventually(step) {
+            func expectLast(_ steps: String...) async throws {
+                try await eventually(steps.joined(separator: " or ")) {
                     guard case .answered(let history) = try await system.client.ask(HistoryQuery(requestID: id)) else {
                         return false
                     }
-                    return history.steps.last.map { "\($0.step) \($0.mail ?? "")" } == step
+                    return history.steps.suffix(1).contains { steps.contains("\($0.step) \($0.mail ?? "")") }
                 }
             }
             try await expectLast("mail_failed confirmed")
             _ = try await system.client.ask(BookingChange(requestID: id, email: "ana@example.com"))
-            try await expectLast("mailed changed")
+            // A retry of the refused confirmation can come first. It then goes to the new address instead of the change.
+            try await expectLast("mailed changed", "mailed confirmed")
             _ = try await system.client.ask(BookingResend(requestID: id))
             try await expectLast("mailed resent")
             let mails = try server.report().mails
