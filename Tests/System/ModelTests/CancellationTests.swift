@@ -119,6 +119,17 @@ struct CancellationTests {
         #expect(oracle.deadLetters == [other.body])
     }
 
+    @Test("another invalid value makes a different request, unless the first request had an invalid deadline")
+    func invalidValues() {
+        func request(_ email: String, expires: Value) -> SentRequest {
+            Sample.request("a", ["email": .text(email), "expires_at": expires])
+        }
+        let soon = Value.text("soon")
+        #expect(!request("NOBODY", expires: soon).duplicates(request("nobody", expires: .null)))
+        #expect(request("NOBODY", expires: soon).duplicates(request("nobody", expires: soon)))
+        #expect(!request("ana@example.com", expires: soon).duplicates(request("nobody", expires: soon)))
+    }
+
     @Test("a duplicate gets the booking as its reply, and a different request with its id gets request_id_reused")
     func duplicates() throws {
         let other = Sample.request("a", ["passenger_age": .integer(10)])

@@ -56,6 +56,10 @@ struct Contents: Sendable, Hashable {
         same.expires = other.expires
         same.expectedTotal = other.expectedTotal
         same.invalid["expires_at"] = other.invalid["expires_at"]
+        // booking-intake keeps invalid values only in a hash, which it cannot reproduce after an invalid deadline.
+        if other.invalid["expires_at"] != nil {
+            for (field, value) in other.invalid where invalid[field] != nil { same.invalid[field] = value }
+        }
         return same == other
     }
 
