@@ -107,7 +107,7 @@ struct MailTests {
             }
             try await expectLast("mail_failed confirmed")
             _ = try await system.client.ask(BookingChange(requestID: id, email: "ana@example.com"))
-            // A retry of the refused confirmation can come first. It then goes to the new address instead of the change.
+            // A retry of the refused confirmation can come first, and then replaces the mail about the change.
             try await expectLast("mailed changed", "mailed confirmed")
             _ = try await system.client.ask(BookingResend(requestID: id))
             try await expectLast("mailed resent")
