@@ -6,6 +6,7 @@ declare -rA PACKAGES_OF=(
     [lint]="shellcheck mypy pyflakes3 $PYTEST"
     [libraries]=${LIBRARIES[*]}
     [mail]=$MAIL
+    [pooler]=pgbouncer
     [relays]=mmdebstrap
     [systemd]=systemd-container
     [power]=$POWER_CUTS

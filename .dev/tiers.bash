@@ -24,7 +24,7 @@ declare_edit_tier() {
     part edit quick none lint,contract,manual "Format, scripts, types and links" with_all_tests lint
     part edit quick debug modules,contract,manual "Generated files" check_generated
     part edit quick none contract,manual "The published contract" python_tests PublishedContract
-    part edit quick debug modules,mail "The modules, and a pass through all services with a killed consumer" \
+    part edit quick debug modules,mail,pooler "The modules, and a pass through all services with a killed consumer" \
         with_servers test_modules
 }
 
