@@ -119,9 +119,14 @@ struct RebuildTests {
             try await system.waitUntilSettled(100)
             let old = try #require(system.replicas(of: "stats").first)
             try system.start("stats", environment: ["REPORT_TIME_ZONE": "Pacific/Pago_Pago"])
-            try await system.load("b", 200)
-            try await system.waitUntilSettled(300)
-            try await eventually("the old replica waits") { try await old.get("readyz").body.contains("Pago_Pago") }
+            // A replica notices the other zone only when it counts an event, and only a burst reaches both replicas.
+            var sent = 100
+            try await eventually("the old replica waits") {
+                try await system.load("b\(sent)", 200)
+                sent += 200
+                try await system.waitUntilSettled(sent)
+                return try await old.get("readyz").body.contains("Pago_Pago")
+            }
             old.signal(SIGTERM)
             try await eventually("all is counted") {
                 let report = try await system.report()
