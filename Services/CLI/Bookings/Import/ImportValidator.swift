@@ -8,24 +8,22 @@ struct ImportValidator: Sendable {
     private let file: ImportFile
     private let client: BookingClient?
     private let lookup: ImportLookup
-    /// The timeout for lookups. It is short, because the import continues if a lookup fails.
-    private let timeout: Duration
+
+    private var timeout: Duration { command.broker.timeout }
 
     init(_ command: Import, _ file: ImportFile, _ client: BookingClient?) async {
         self.command = command
         self.file = file
         self.client = client
-        timeout = min(command.broker.timeout, .seconds(5))
-        // Only `--no-wait --doubles` continues without the destinations.
-        let wait = command.noWait && command.doubles ? timeout : command.broker.timeout
-        lookup = if let client { await ImportLookup(client, timeout: wait) } else { ImportLookup() }
+        lookup = if let client { await ImportLookup(client, timeout: command.broker.timeout) } else { ImportLookup() }
     }
 
     /// Infers the role of each column. On a terminal, the user reviews the result and answers questions.
     func review(_ rules: ListRules) async throws(ImportFailure) -> InferredList {
         var lookup = lookup
-        let review = ListReview(file: file, rules: rules) { values in
-            if let client { await lookup.fetchDepartures(values, from: client, timeout: timeout) }
+        let review = ListReview(file: file, rules: rules) { values throws(ImportFailure) in
+            guard let client, lookup.hasDestinations else { return [] }
+            try await lookup.fetchDepartures(values, from: client, timeout: timeout)
             return values.filter { lookup.departure($0) != nil }
         }
         guard command.broker.canAsk, !rules.options.yes else { return try await review.inScript() }
@@ -58,8 +56,7 @@ struct ImportValidator: Sendable {
                 "booking-intake has not answered, so the rows can't be compared with the bookings. Nothing was sent: "
                     + "try again later, or add --no-wait --doubles to queue rows that were never imported", status: 2)
         }
-        checked.matcher = try await RowMatcher(
-            client, lookup, awaitsQueues: !command.doubles, timeout: command.broker.timeout)
+        checked.matcher = try await RowMatcher(client, lookup, awaitsQueues: !command.doubles, timeout: timeout)
         return checked
     }
 }

@@ -48,7 +48,7 @@ struct CheckedRows {
             return deferred.flatMap { selected([decided($0)]) }
         }
         if let client {
-            await rows.lookup.fetchDepartures(
+            try await rows.lookup.fetchDepartures(
                 Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
         }
         var checked = records.map { rows.take($0) }

@@ -10,8 +10,6 @@ struct ImportLookup: Sendable {
     /// Whether the services have reported the destinations.
     private(set) var hasDestinations = false
     private var departures: [String: Day?] = [:]
-    /// False after a query has failed. No further queries are sent, because each would wait for its timeout.
-    private var isAvailable = false
     let today: Day
 
     /// An empty lookup, for a dry run.
@@ -24,7 +22,6 @@ struct ImportLookup: Sendable {
     /// Fetches the destinations. Without a reply, rows keep their destinations as written.
     init(_ client: BookingClient, timeout: Duration) async {
         let reply = try? await client.ask(DestinationsQuery.includingTests(), timeout: timeout)
-        isAvailable = reply != nil
         if case .answered(let list) = reply {
             Installation.current.adopt(list)
             hasDestinations = true
@@ -38,12 +35,21 @@ struct ImportLookup: Sendable {
     }
 
     /// Fetches the departure of each flight that is not known yet.
-    mutating func fetchDepartures(_ flights: Set<String>, from client: BookingClient, timeout: Duration) async {
-        for flight in flights where departures[flight] == nil && isAvailable {
-            let reply = try? await client.ask(FlightQuery(flightID: flight), timeout: timeout)
-            isAvailable = reply != nil
-            let day: Day? = if case .answered(let found) = reply { Self.departureDay(of: found) } else { nil }
-            departures.updateValue(day, forKey: flight)
+    /// - Throws: if a query fails, because an age would then be derived for the wrong day.
+    mutating func fetchDepartures(
+        _ flights: Set<String>, from client: BookingClient, timeout: Duration
+    ) async throws(ImportFailure) {
+        do throws(ClientError) {
+            for flight in flights where departures[flight] == nil {
+                switch try await client.ask(FlightQuery(flightID: flight), timeout: timeout) {
+                case .answered(let found): departures[flight] = Self.departureDay(of: found)
+                case .failed(let reply) where reply.code == .notFound || reply.code == .invalidRequest:
+                    departures.updateValue(nil, forKey: flight)
+                case .failed(let reply): throw .unreadable(reply.reason)
+                }
+            }
+        } catch {
+            throw ImportFailure(error)
         }
     }
 

@@ -10,13 +10,13 @@ struct ListReview {
     let file: ImportFile
     let rules: ListRules
     /// Returns the values that are ids of existing flights.
-    var flights: (Set<String>) async -> Set<String> = { _ in [] }
+    var flights: (Set<String>) async throws(ImportFailure) -> Set<String> = { _ in [] }
 
     /// Infers the layout without asking, and prints notes about the result.
     /// - Throws: status 65 if there are blocking questions. The message lists the options that answer them.
     func inScript() async throws(ImportFailure) -> InferredList {
         let list = InferredList(try await ListProfile(file, rules, readsWholePipe: false), rules)
-        let blocking = await questions(about: list).filter(\.isBlocking)
+        let blocking = try await questions(about: list).filter(\.isBlocking)
         if !blocking.isEmpty { throw ImportFailure(blocking) }
         file.printNotes(list.notes)
         return list
@@ -51,7 +51,7 @@ struct ListReview {
             let current = if let profile { profile } else { try await ListProfile(file, rules, readsWholePipe: true) }
             profile = current
             let list = InferredList(current, rules)
-            guard let question = await questions(about: list).first else { return list }
+            guard let question = try await questions(about: list).first else { return list }
             if question.choices.isEmpty { throw ImportFailure(question) }
             if !isShown { ListPreview.show(list, named: file.name) }
             isShown = true
@@ -63,7 +63,7 @@ struct ListReview {
         }
     }
 
-    private func questions(about list: InferredList) async -> [Question] {
-        list.questions(flights: await flights(Set(list.layouts.flatMap(\.possibleFlights))))
+    private func questions(about list: InferredList) async throws(ImportFailure) -> [Question] {
+        list.questions(flights: try await flights(Set(list.layouts.flatMap(\.possibleFlights))))
     }
 }
