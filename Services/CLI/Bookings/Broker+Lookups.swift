@@ -12,25 +12,15 @@ extension QueryClient {
 }
 
 extension Broker {
-    /// The timeout for optional queries, which only add details to a command's output. It is a tenth of `--timeout` (3
-    /// s by default), and at least 1 s.
-    var lookupTimeout: Duration { max(timeout / 10, .seconds(1)) }
-
-    /// Returns a client for optional queries, whose failure never fails the command. All its queries share one deadline
-    /// of ``lookupTimeout``.
-    func lookups(on client: BookingClient) -> QueryClient {
-        QueryClient(client, deadline: .now + lookupTimeout, scope: scope)
-    }
-
-    /// Returns a client for queries that the command depends on. They share the full timeout, which is long enough for
-    /// a service to restart.
+    /// Returns a client whose queries share the full timeout, which is long enough for a service to restart. A shorter
+    /// limit would let a slow reply change a command's checks and output.
     func queries(on client: BookingClient) -> QueryClient {
         QueryClient(client, deadline: .now + timeout, scope: scope)
     }
 
-    /// Connects, and runs optional queries.
+    /// Connects, and runs queries without which the command can continue.
     func lookUp<Value>(_ work: (QueryClient) async -> Value) async throws -> Value {
-        try await withClient { client throws(ClientError) in await work(lookups(on: client)) }
+        try await withClient { client throws(ClientError) in await work(queries(on: client)) }
     }
 }
 

@@ -69,7 +69,7 @@ extension Broker {
         switch answer {
         case .answered(let value):
             (value as? CommandReply)?.remarks.forEach { Output.error.line($0) }
-            if value is any ShownInLocalUnits { await lookups(on: client).fetchInstallation() }
+            if value is any ShownInLocalUnits { await queries(on: client).fetchInstallation() }
         case .failed(let reply):
             explain(reply)
             if let destination, reply.code == .unknownDestination || reply.code == .notFound {
@@ -84,7 +84,7 @@ extension Broker {
     func fetch<Query: Answerable>(_ query: Query) async throws -> Query.Reply? {
         try await withClient { client throws(ClientError) -> Query.Reply? in
             guard case .answered(let reply) = try await client.ask(query, timeout: timeout) else { return nil }
-            if !json, reply is any ShownInLocalUnits { await lookups(on: client).fetchInstallation() }
+            if !json, reply is any ShownInLocalUnits { await queries(on: client).fetchInstallation() }
             return reply
         }
     }
@@ -112,7 +112,7 @@ extension Broker {
             if reply.superseded == true {
                 Output.standard.line("Nothing has changed: the stored revision is the same or newer.")
             } else {
-                await report(lookups(on: client))
+                await report(queries(on: client))
                 BrokenTripList([reply]).write()
             }
             return .success

@@ -19,8 +19,10 @@ package struct BrokerOptions: ParsableArguments, Sendable {
             "How long to wait for an answer, in seconds. (default: 30, for a command 60)", valueName: "seconds"))
     package var timeout: Double?
 
+    package static let defaultLimit = Duration.seconds(30)
+
     /// The timeout for a query's reply.
-    package var limit: Duration { .seconds(timeout ?? 30) }
+    package var limit: Duration { timeout.map { .seconds($0) } ?? Self.defaultLimit }
     /// The timeout for connecting to the broker.
     package var connectTimeout: Duration { .seconds(timeout ?? 10) }
     /// The timeout for a command's reply. It is longer, because the services retry a command for 36 s if the command

@@ -23,12 +23,14 @@ package struct BookingWithHistory: Sendable {
     ///   - readsAllPages: removes the page limits for the history and the dead letters. Use it with a client that has a
     ///     deadline.
     ///   - readsGroup: pass false to leave ``group`` empty, if the caller queries the whole trip instead.
+    ///   - letterQueries: the client for the dead letters, if they have another deadline.
     package init(
         of requestID: String, known: BookingStatus? = nil, readsAllPages: Bool = false, readsGroup: Bool = true,
-        _ queries: QueryClient
+        _ queries: QueryClient, letterQueries: QueryClient? = nil
     ) async {
         async let steps = Self.history(of: requestID, maxPages: readsAllPages ? .max : Self.maxHistoryPages, queries)
-        async let letters = BookingLetters(of: requestID, maxPages: readsAllPages ? .max : Self.maxLetterPages, queries)
+        async let letters = BookingLetters(
+            of: requestID, maxPages: readsAllPages ? .max : Self.maxLetterPages, letterQueries ?? queries)
         self.requestID = requestID
         status = if let known { .success(known) } else { await queries.ask(BookingQuery(requestID: requestID)) }
         // Only the history names the group of a pending booking.

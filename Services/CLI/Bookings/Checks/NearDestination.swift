@@ -34,7 +34,7 @@ extension QueryClient {
 extension Broker {
     /// Prints a suggestion if a registered destination resembles the unknown name.
     func suggestDestination(for name: String, by client: BookingClient) async {
-        guard !json, let near = await lookups(on: client).destination(near: name) else { return }
+        guard !json, let near = await queries(on: client).destination(near: name) else { return }
         Output.error.line("Did you mean \"\(near.printable)\"?")
     }
 }

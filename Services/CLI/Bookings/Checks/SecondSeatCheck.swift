@@ -8,6 +8,9 @@ import CarameloContract
 ///
 /// The checks throw status 1 if the command is refused, and status 2 if the passengers can't be looked up.
 struct SecondSeatCheck: ParsableArguments {
+    static let unavailable =
+        "The flight's passengers could not be looked up. Nothing was sent; --doubles skips this check."
+
     @Flag(help: "Give a seat to a passenger who seems to have one on that flight already.")
     var doubles = false
 
@@ -50,8 +53,7 @@ struct SecondSeatCheck: ParsableArguments {
             do throws(ClientError) {
                 return try await client.bookings(like: rows, timeout: broker.timeout)
             } catch {
-                Output.error.line(
-                    "The flight's passengers could not be looked up. Nothing was sent; --doubles skips this check.")
+                Output.error.line(Self.unavailable)
                 throw error
             }
         }

@@ -37,7 +37,7 @@ struct Change: AsyncParsableCommand {
         let target = try await naming.resolve(booking, for: confirmation, broker)
         if let email { try confirmation.check(address: email, broker) }
         let id = target.id
-        let before = broker.json && flight == nil ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
+        let before = broker.json && flight == nil ? nil : try await stored(id)
         if let flight, let before { try await secondSeats.check(moving: [before], to: flight, broker) }
         try await checkTrip(of: target)
         let change = Unvalidated<BookingChange>([
@@ -55,11 +55,26 @@ struct Change: AsyncParsableCommand {
         }
     }
 
+    /// Fetches the booking; nil if it is unknown. The command continues without a reply, unless it must check for a
+    /// second seat.
+    private func stored(_ id: String) async throws -> BookingSummary? {
+        try await broker.withClient { client throws(ClientError) -> BookingSummary? in
+            let queries = broker.queries(on: client)
+            switch await queries.ask(BookingQuery(requestID: id)) {
+            case .success(let booking): return await queries.summary(of: booking)
+            case .failure(.unanswered(let error)) where flight != nil && !secondSeats.doubles:
+                Output.error.line(SecondSeatCheck.unavailable)
+                throw error
+            case .failure: return nil
+            }
+        }
+    }
+
     private func checkTrip(of target: BookingTarget) async throws {
         let id = target.id
         var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
         change.phone = contact.phone
-        let warnings = try await broker.trip(TripQuery(requestID: id), for: confirmation)?.warnings(about: change) ?? []
+        let warnings = try await broker.trip(TripQuery(requestID: id))?.warnings(about: change) ?? []
         try confirmation.confirm(warnings.isEmpty ? "Change" : "Change only", target, despite: warnings, broker)
     }
 }

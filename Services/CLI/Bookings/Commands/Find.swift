@@ -62,7 +62,7 @@ struct Find: AsyncParsableCommand {
             if broker.json { pages.print(body, isEmpty: page.bookings.isEmpty, isLast: !continues) }
         }
         if broker.json || search.found.isEmpty { return .success }
-        let summaries = await broker.lookups(on: client).summaries(of: search.found)
+        let summaries = await broker.queries(on: client).summaries(of: search.found)
         BookingSummary.table(of: summaries).write(to: .standard)
         return .success
     }

@@ -112,7 +112,7 @@ extension Flights {
             try await broker.connected { client throws(ClientError) in
                 let answer = try await client.ask(FlightQuery(flightID: id), timeout: broker.timeout)
                 if case .answered(let flight) = answer, flight.status == .departed {
-                    await broker.lookups(on: client).fetchInstallation()
+                    await broker.queries(on: client).fetchInstallation()
                     let departure = flight.airports.origin.labeled(flight.departsAt)
                     Output.error.line(
                         "The flight departed at \(departure). To cancel it anyway, add --force.")

@@ -115,10 +115,10 @@ extension Flights {
         private var isPartial: Bool { destination == nil || departs == nil || seats == nil }
 
         /// Fetches the destinations. They are required if a local time needs their zones; otherwise they only serve to
-        /// correct the origin's spelling and to improve the output.
+        /// correct the origin's spelling and to show local times.
         private func destinations(areRequired: Bool) async throws -> [Destination] {
             if areRequired { return try await broker.requireZones() }
-            return broker.json && details.origin == nil ? [] : try await broker.lookUp { await $0.destinations() } ?? []
+            return try await broker.lookUp { await $0.destinations() } ?? []
         }
 
         /// Fetches the stored flight; nil for a new flight. If all values are given, the command continues without a

@@ -10,8 +10,8 @@ struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show a booking with its history, e-mails, group and dead letters.",
         discussion: """
-            If this login may not query a part of the output, or no service replies within a tenth of --timeout, the \
-            command omits that part and says so.
+            If this login may not query a part of the output, or no service replies, the command omits that part and \
+            says so. It waits only a tenth of --timeout for the dead letters.
 
             Exit status: 0 confirmed, 1 rejected or cancelled, 2 pending or unknown.
             """)
@@ -30,11 +30,11 @@ struct Status: AsyncParsableCommand {
             let query = JSON.encode(BookingQuery(requestID: id))
             let body = try await broker.send(BookingQuery.routingKey, query, by: client, timeout: broker.timeout)
             let answer = try Answer<BookingStatus>(body)
-            let queries = broker.lookups(on: client)
+            let queries = broker.queries(on: client)
             switch answer {
             case .answered(let booking) where !broker.json:
                 await show(booking, queries)
-                if naming.by == nil, target.booking == nil { await warnOfNumber(id, broker.lookups(on: client)) }
+                if naming.by == nil, target.booking == nil { await warnOfNumber(id, broker.queries(on: client)) }
             case .answered(let booking) where story:
                 Output.standard.line(
                     JSON.encode(HistoryDocument(bookingWithHistory: await fetchHistory(of: booking, queries))))
@@ -48,7 +48,11 @@ struct Status: AsyncParsableCommand {
     }
 
     private func fetchHistory(of booking: BookingStatus, _ queries: QueryClient) async -> BookingWithHistory {
-        await BookingWithHistory(of: booking.id, known: booking, readsAllPages: true, queries)
+        // booking-intake has just replied, but dead-letter may be down, and must not keep a clerk waiting.
+        let deadline = ContinuousClock.now + max(broker.timeout / 10, .seconds(1))
+        return await BookingWithHistory(
+            of: booking.id, known: booking, readsAllPages: true, queries,
+            letterQueries: QueryClient(queries.connection, deadline: deadline, scope: broker.scope))
     }
 
     private func show(_ booking: BookingStatus, _ queries: QueryClient) async {

@@ -28,7 +28,7 @@ struct Watch: AsyncParsableCommand {
                         ?? "Connected again; events published in between are not shown.")
             }
             if !json {
-                await QueryClient(client, deadline: .now + .seconds(3), scope: nil).fetchInstallation()
+                await QueryClient(client, deadline: .now + BrokerOptions.defaultLimit, scope: nil).fetchInstallation()
                 Output.error.line(Output.error.styled("Waiting for outcomes; press Ctrl-C to quit.", .dim))
             }
             await withTaskGroup { group in

@@ -33,6 +33,15 @@ extension QueryClient {
 }
 
 extension Broker {
+    /// Like ``QueryClient/fetchInstallation()``, but for output that would be wrong in another time zone.
+    func requireInstallation(by client: BookingClient) async throws(ClientError) {
+        if Installation.current.isKnown { return }
+        switch try await client.ask(DestinationsQuery(after: ""), timeout: timeout) {
+        case .answered(let list): Installation.current.adopt(list)
+        case .failed(let reply): throw .unreadable(reply.reason)
+        }
+    }
+
     /// Like ``QueryClient/destinations()``, but for a command that can't be sent without the reply. It uses the timeout
     /// for commands.
     func requiredDestinations(by client: BookingClient) async throws(ClientError) -> [Destination]? {
@@ -55,13 +64,13 @@ extension Broker {
     }
 
     /// Fetches the installation's currency and time zone for a dry run, which must also work without a broker. If there
-    /// is no prompt reply, the currency is taken from `CURRENCY` or its default.
+    /// is no reply, the currency is taken from `CURRENCY` or its default.
     /// - Returns: whether booking-intake has replied.
     func fetchInstallationIfReachable() async -> Bool {
         if let addresses = try? BrokerAddresses.find(option: options.url) {
             let client = BookingClient(addresses: addresses, name: name)
             if (try? await client.connect(timeout: .seconds(1))) != nil {
-                await lookups(on: client).fetchInstallation()
+                await queries(on: client).fetchInstallation()
             }
             await client.close()
         }

@@ -98,7 +98,7 @@ struct SalesCommand: AsyncParsableCommand {
                 guard case .answered(let page)? = try? Answer<LedgerSubtotals>(reply) else { return nil }
                 pages.append(page)
             } while pages.last?.next != nil
-            if !broker.json { await broker.lookups(on: client).fetchInstallation() }
+            if !broker.json { try await broker.requireInstallation(by: client) }
             return pages
         }
     }
@@ -115,7 +115,7 @@ struct SalesCommand: AsyncParsableCommand {
                     if broker.json { Output.standard.line(body) } else { broker.explain(reply) }
                     return .failure
                 case .answered(let page):
-                    if !broker.json { await broker.lookups(on: client).fetchInstallation() }
+                    if !broker.json { try await broker.requireInstallation(by: client) }
                     do throws(ExitCode) { try use(page, body) } catch { return error }
                     after = page.next
                 }

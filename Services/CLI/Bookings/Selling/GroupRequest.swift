@@ -64,10 +64,10 @@ extension Broker {
 
     private func show(_ group: GroupAnswer, to destination: String?, by client: BookingClient) async {
         let query = TripQuery(groupID: group.groupID)
-        if case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: lookupTimeout) {
-            await lookups(on: client).complete(trip).write()
+        if case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: timeout) {
+            await queries(on: client).complete(trip).write()
         } else {
-            await lookups(on: client).fetchInstallation()
+            await queries(on: client).fetchInstallation()
             group.show()
         }
         adviseFlight(to: destination, after: group.bookings.flatMap { $0.problems ?? [] })

@@ -130,7 +130,7 @@ struct Request: AsyncParsableCommand {
         let answer = try Answer<BookingStatus>(reply)
         switch answer {
         case .answered(let booking) where !broker.json:
-            await broker.lookups(on: client).summary(of: booking).show()
+            await broker.queries(on: client).summary(of: booking).show()
             broker.adviseFlight(to: destinations.last, after: booking.outcome?.problems ?? [])
             if booking.outcome?.reason == .unknownDestination {
                 await broker.suggestDestination(for: destinations.last ?? "", by: client)

@@ -30,8 +30,10 @@ extension LocalClock {
             return .utc
         }
         if nameInEnvironment == nil, installation.hasQueryFailed {
-            installation.printOnce("booking-intake has not answered, so days and times are in the default zone, UTC−5.")
-        } else if !ofDays.isChosen {
+            installation.printOnce("booking-intake has not answered, so its time zone is unknown, and UTC is used.")
+            return .utc
+        }
+        if !ofDays.isChosen {
             installation.printOnce("the installation has no \(variable), so days and times are in UTC−5.")
         }
         return ofDays

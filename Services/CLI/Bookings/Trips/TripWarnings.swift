@@ -96,14 +96,12 @@ extension BookingSummary {
 
 extension Broker {
     /// Looks up the trip about which a command may have to warn; nil if the lookup fails.
-    func trip(_ query: TripQuery, for confirmation: ConfirmationPrompt) async throws -> BookedTrip? {
-        // If a warning would stop the command, wait long enough for a service to restart.
-        let limit = confirmation.yes ? lookupTimeout : timeout
-        return try await withClient { client throws(ClientError) -> BookedTrip? in
-            guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: limit) else {
+    func trip(_ query: TripQuery) async throws -> BookedTrip? {
+        try await withClient { client throws(ClientError) -> BookedTrip? in
+            guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: timeout) else {
                 return nil
             }
-            return await lookups(on: client).complete(trip)
+            return await queries(on: client).complete(trip)
         }
     }
 }

@@ -5,9 +5,6 @@ import Testing
 
 @Suite("Prompts and warnings in the CLI", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkPromptTests {
-    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
-    private let longTimeout = "--timeout \(10 * hangSeconds)"
-
     @Test("a departure is in local time, can be changed alone, and needs confirmation if it is in the past")
     func departure() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
@@ -17,7 +14,7 @@ struct ClerkPromptTests {
             #expect(try await system.command("flight list").contains("2099-12-31 21:00 UTC−5"))
             try await system.command(
                 "request --name Ana --age 30 --email a@example.com --destination Cali --flight AV1")
-            let late = try await system.command("flight schedule AV1 --departs 2099-12-31T23:00 \(longTimeout)")
+            let late = try await system.command("flight schedule AV1 --departs 2099-12-31T23:00")
             #expect(late.contains("9 seats") && late.contains("31 December 2099, 23:00 UTC−5"), "\(late)")
             #expect(late.contains("is queued for 1 passenger."), "\(late)")
             #expect(try await system.command("flight schedule AV1 --seats 5").contains("Nobody gets a mail"))
@@ -48,7 +45,7 @@ struct ClerkPromptTests {
     @Test("a destination that resembles a stored destination causes a prompt or a suggestion")
     func destination() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            let amounts = "--base-fare 1000 --tax 10 --pet-tax 1 \(longTimeout)"
+            let amounts = "--base-fare 1000 --tax 10 --pet-tax 1"
             let asked = try await system.onTerminal("destination set cali \(amounts)", typing: "n\n", status: 1)
             #expect(asked.contains(#"looks like "Cali""#), "\(asked)")
             for line in [
@@ -57,7 +54,7 @@ struct ClerkPromptTests {
                 "flight schedule AV1 --destination cali --seats 1 --departs 2099-01-01T10:00",
             ] {
                 #expect(
-                    try await system.command("\(line) \(longTimeout)", status: 1).contains(#"Did you mean "Cali"?"#))
+                    try await system.command(line, status: 1).contains(#"Did you mean "Cali"?"#))
             }
             try await system.command("destination set cali --tax 5", status: 64)
             try await system.command("destination set Cali --base-fare 210000")
@@ -75,17 +72,17 @@ struct ClerkPromptTests {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let trip = "--age 30 --email a@example.com --destination Cali"
             try await system.command("request --id pedro --name Pedro \(trip)")
-            #expect(try await system.command("status 1 \(longTimeout)").contains("Pedro"))
+            #expect(try await system.command("status 1").contains("Pedro"))
             try await system.command("request --id 1 --name Sara \(trip)")
-            let status = try await system.command("status 1 \(longTimeout)")
+            let status = try await system.command("status 1")
             #expect(status.contains("Sara, 30 years") && status.contains("1 of Pedro, add --by number"), "\(status)")
-            let asked = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("cancel 1", typing: "n\n", status: 1)
             #expect(asked.contains("Booking 1 of Pedro has the id pedro"), "\(asked)")
             #expect(asked.contains("Cancel booking 2 of Sara? [y/N]"), "\(asked)")
-            try await system.command("change 1 --name Sarah \(longTimeout)", status: 64)
-            let changed = try await system.command("change 1 --by request --name Sarah \(longTimeout)")
+            try await system.command("change 1 --name Sarah", status: 64)
+            let changed = try await system.command("change 1 --by request --name Sarah")
             #expect(changed.contains("Name: Sara → Sarah"), "\(changed)")
-            let cancelled = try await system.onTerminal("cancel 1 \(longTimeout)", typing: "y\n")
+            let cancelled = try await system.onTerminal("cancel 1", typing: "y\n")
             #expect(cancelled.contains("Booking 2 of Sarah is cancelled."), "\(cancelled)")
             try await system.command("status pedro")
 

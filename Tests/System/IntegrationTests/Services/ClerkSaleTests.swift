@@ -5,9 +5,7 @@ import Testing
 
 @Suite("A clerk's sales at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkSaleTests {
-    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
-    private let longTimeout = "--timeout \(10 * hangSeconds)"
-    private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7 \(longTimeout)" }
+    private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7" }
 
     /// Runs `body` with two flights: OUT has five seats, and BACK has three.
     private func withFlights(_ body: (TestSystem) async throws -> Void) async throws {
@@ -29,7 +27,7 @@ struct ClerkSaleTests {
             let sold = try await system.command("\(sale) --id f")
             #expect(sold.contains("4 confirmed bookings") && sold.contains("BACK from Cali to Leticia"), "\(sold)")
             #expect(sold.matches(of: /Marta, with a pet/).count == 2 && !sold.contains("Eva, with"), "\(sold)")
-            #expect(try await system.command("trip show 3 \(longTimeout)") == sold)
+            #expect(try await system.command("trip show 3") == sold)
             #expect(try await system.command("\(sale) --id f") == sold)
 
             #expect(try await system.command("\(sale) --id g --doubles", status: 1).contains("0 confirmed bookings"))
@@ -68,10 +66,10 @@ struct ClerkSaleTests {
             for line in [
                 "trip show f", "status f.1", "flight passengers OUT", "flight passengers BACK", "flight cancel OUT",
             ] {
-                let shown = try await system.command("\(line) \(longTimeout)")
+                let shown = try await system.command(line)
                 #expect(shown.contains("BACK departs before LATE arrives"), "\(line): \(shown)")
             }
-            let export = "flight passengers OUT --output - \(longTimeout)"
+            let export = "flight passengers OUT --output -"
             #expect(try await system.command(export).contains("Marta"))
             #expect(try await !system.command("\(export) --lost-seat").contains("Marta"))
         }
@@ -134,14 +132,14 @@ struct ClerkSaleTests {
             for line in [
                 "status 2", "resend #2 --by number", "change 2 --by number --phone 555", "comment 2 Good --by number",
             ] {
-                #expect(try await system.command("\(line) \(longTimeout)").contains("Eva"), "\(line)")
+                #expect(try await system.command(line).contains("Eva"), "\(line)")
             }
             try await system.command("status 2 --json", status: 2)
             #expect(try await system.command("status 2 --json --by number").contains("Eva"))
             for line in ["status 02", "status 2 --by request", "status 2 --publisher other", "cancel 9 --by number"] {
                 try await system.command(line, status: 2)
             }
-            let asked = try await system.onTerminal("cancel 2 \(longTimeout)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("cancel 2", typing: "n\n", status: 1)
             #expect(asked.contains("Cancel booking 2 of Eva? [y/N]"), "\(asked)")
             try await system.command("cancel 2 --by number --yes")
             try await system.command("status f.2", status: 1)
@@ -156,23 +154,12 @@ struct ClerkSaleTests {
             for (line, hasWarning) in [
                 ("change f.1 --email a@example.com", true), ("cancel f.1", true), ("trip cancel f", false),
             ] {
-                try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
+                try await system.onTerminal(line, typing: "n\n", status: 1)
                 let shown = try await system.onTerminal(
-                    "\(line) \(longTimeout)", typing: "n\n", isRedirected: true, status: hasWarning ? 1 : 0)
+                    line, typing: "n\n", isRedirected: true, status: hasWarning ? 1 : 0)
                 #expect(shown.contains("[y/N]") == hasWarning, "\(shown)")
             }
             #expect(try await system.command("trip show f").contains("0 confirmed bookings"))
-        }
-    }
-
-    @Test("a command with a local time waits for booking-intake for more than a tenth of the timeout")
-    func restart() async throws {
-        try await TestSystem.with(["pricing"]) { system in
-            async let scheduled = system.command(
-                "flight schedule A --destination Cali --seats 9 --departs 2099-12-01T10:00 --timeout \(hangSeconds)")
-            try await Task.sleep(for: .seconds(hangSeconds) / 10 + .seconds(2))
-            _ = try system.start("booking-intake")
-            #expect(try await scheduled.contains("1 December 2099, 10:00"))
         }
     }
 }

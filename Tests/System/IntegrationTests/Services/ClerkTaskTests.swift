@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A clerk's tasks at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ClerkTaskTests {
-    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
+    /// `status` waits a tenth of the timeout for dead letters. A long timeout keeps them on a slow machine.
     private let longTimeout = "--timeout \(10 * hangSeconds)"
     private let trip = "--age 30 --email marta@example.com --destination Cali"
 
@@ -15,7 +15,7 @@ struct ClerkTaskTests {
         try await TestSystem.with(["booking-intake", "pricing", "dead-letter"]) { system in
             try await system.command("flight schedule AV1 --destination Cali --seats 9 --departs 2099-12-31T21:00")
             let booked = try await system.command(
-                "request --id f \(trip) --flight AV1 \(longTimeout) --name", "Marta Ñáñez", "--with", "Eva Ruiz, 7")
+                "request --id f \(trip) --flight AV1 --name", "Marta Ñáñez", "--with", "Eva Ruiz, 7")
             #expect(booked.contains("31 December 2099, 21:00 UTC−5"), "\(booked)")
             for text in ["Número de reserva: 1", "Solicitud: f. 1", "<MARTA@example.com>", "nanez marta"] {
                 let found = try await system.command("find \(text)")
@@ -26,7 +26,7 @@ struct ClerkTaskTests {
             try await system.command("find Marta --publisher shop-7", status: 64)
 
             try await system.command("change f.1 --email m@example.com --yes")
-            #expect(try await system.command("resend f.1 \(longTimeout)").contains("m@example.com"))
+            #expect(try await system.command("resend f.1").contains("m@example.com"))
             for body in [#"{"request_id": "f.1""#, #"{"request_id": "f.10""#] {
                 try await system.client.publish(ClientMessage("booking.request", Array(body.utf8)), timeout: .hang)
             }

@@ -77,17 +77,4 @@ struct CurrencyAndZoneCommandTests {
             #expect(destination.contains("A will arrive at 2041-07-01 08:00 UTC−5 instead of 2041-07-01 15:00 UTC+2"))
         }
     }
-
-    @Test("without booking-intake, a value that depends on the installation is not sent")
-    func withoutIntake() async throws {
-        try await TestSystem.with(["pricing"]) { system in
-            let schedule = "flight schedule A --destination Cali --seats 9 --timeout 2 --departs"
-            let time = try await bookings("\(schedule) 2041-07-01T10:00", on: system, status: 2)
-            #expect(time.contains("the time zone is unknown. Nothing was sent"))
-            let fare = try await bookings("\(schedule) 2041-07-01T10:00Z --base-fare $90", on: system, status: 2)
-            #expect(fare.contains("the currency is unknown. Nothing was sent"))
-            let queued = try await bookings("\(schedule) 2041-07-01T10:00Z --base-fare 90", on: system, status: 2)
-            #expect(queued.contains("may still take effect"))
-        }
-    }
 }

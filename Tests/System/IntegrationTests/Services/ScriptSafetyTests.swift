@@ -4,8 +4,6 @@ import Testing
 
 @Suite("`bookings` in a script", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct ScriptSafetyTests {
-    /// Optional lookups get a tenth of the timeout. A long timeout keeps the warnings complete on a slow machine.
-    private let longTimeout = "--timeout \(10 * hangSeconds)"
     private let ana = "request --name Ana --age 30 --email ana@example.com"
 
     private func schedule(_ flights: String..., in system: TestSystem) async throws {
@@ -32,11 +30,11 @@ struct ScriptSafetyTests {
                 "destination set cali --base-fare 1000 --tax 10 --pet-tax 1",
             ] {
                 let before = try await system.stored(fingerprint)
-                let stopped = try await system.command("\(line) \(format) \(longTimeout)", status: 1)
+                let stopped = try await system.command("\(line) \(format)", status: 1)
                 #expect(stopped.contains("Warning: ") && stopped.contains("add --yes"), "\(line): \(stopped)")
                 #expect(stopped.contains(#""code":"unaccepted_warning""#) == !format.isEmpty, "\(line): \(stopped)")
                 #expect(try await system.stored(fingerprint) == before, "\(line)")
-                try await system.command("\(line) \(format) \(longTimeout) --yes")
+                try await system.command("\(line) \(format) --yes")
                 #expect(try await system.stored(fingerprint) != before, "\(line)")
             }
         }
@@ -86,7 +84,7 @@ struct ScriptSafetyTests {
                     #expect(try await system.command("\(line) \(option)", status: 64).contains("--by number"))
                 }
                 try await system.onTerminal("\(line) --yes", typing: "y\n", status: 64)
-                let asked = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
+                let asked = try await system.onTerminal(line, typing: "n\n", status: 1)
                 #expect(asked.contains("Ana") && asked.contains("[y/N]"), "\(asked)")
             }
             for line in ["status 1", "trip show 1", "trip cancel 1 --dry-run", "cancel 1 --by number"] {
@@ -114,7 +112,7 @@ struct ScriptSafetyTests {
     @Test("a booking without a flight to a destination that has flights is explained")
     func missingFlight() async throws {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
-            let quote = "quote --destination Cali \(longTimeout)"
+            let quote = "quote --destination Cali"
             #expect(try await !system.command(quote).contains("--flight"))
             try await schedule("A", in: system)
             #expect(try await system.command(quote).contains("needs --flight"))

@@ -6,9 +6,6 @@ import Testing
 
 @Suite("Trips at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TripCommandTests {
-    /// Optional lookups get a tenth of the timeout. A long timeout keeps the output complete on a slow machine.
-    private let longTimeout = "--timeout \(10 * hangSeconds)"
-
     /// Runs `body` with the group `family`. Marta and Eva have the bookings 1 and 2 on OUT, and 3 and 4 on BACK. Each
     /// seat costs 100,000, except on DEAR. AFTER departs later than BACK.
     private func withFamily(_ body: (TestSystem) async throws -> Void) async throws {
@@ -45,7 +42,7 @@ struct TripCommandTests {
     func correction() async throws {
         try await withFamily { system in
             for name in ["3", "a2", "family"] {
-                let shown = try await system.command("trip show \(name) \(longTimeout)")
+                let shown = try await system.command("trip show \(name)")
                 #expect(shown.contains("group family: 4 confirmed bookings, $400,000.00"), "\(shown)")
             }
             try await system.command("trip show 99", status: 2)
@@ -68,7 +65,7 @@ struct TripCommandTests {
     @Test("a leg moves as a whole, a missed flight is rebooked, and a flown leg is not cancelled")
     func moveAndCancel() async throws {
         try await withFamily { system in
-            let asked = try await system.onTerminal("trip move 1 --to DEAR \(longTimeout)", typing: "n\n", status: 1)
+            let asked = try await system.onTerminal("trip move 1 --to DEAR", typing: "n\n", status: 1)
             #expect(asked.contains("costs $100,000.00 more") && asked.contains("[y/N]"), "\(asked)")
             try await system.command("flight schedule DEAR --seats 1")
             #expect(try await system.command("trip move a1 --to DEAR --yes", status: 1).contains("The flight is full"))
@@ -78,12 +75,12 @@ struct TripCommandTests {
             #expect(try await system.command("trip move a1 --leg AFTER --to OUT").contains("Nothing to do"))
 
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
-            try await system.command("trip move a1 --passenger marta --to DEAR \(longTimeout)", status: 1)
+            try await system.command("trip move a1 --passenger marta --to DEAR", status: 1)
             try await system.command("trip move a1 --passenger marta --to DEAR --leg OUT --yes")
-            try await system.command("trip cancel a1 --leg OUT \(longTimeout)", status: 1)
+            try await system.command("trip cancel a1 --leg OUT", status: 1)
             try await system.command("trip cancel 1 --dry-run")
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
-            for _ in 1...2 { try await system.command("trip cancel 1 --by number \(longTimeout)") }
+            for _ in 1...2 { try await system.command("trip cancel 1 --by number") }
             #expect(try await confirmed(\.requestID, in: system) == ["a2"])
         }
     }
@@ -101,7 +98,7 @@ struct TripCommandTests {
             #expect(try await system.command(exchange).contains("Nothing to do"))
             #expect(try await confirmed(\.flightID, in: system) == ["BACK", "BACK", "DEAR", "DEAR"])
 
-            let old = try await system.command("status a2 \(longTimeout)", status: 1)
+            let old = try await system.command("status a2", status: 1)
             #expect(old.contains("exchanged for a new booking") && old.contains(/Group +family/), "\(old)")
             let successor = try #require(old.firstMatch(of: /Replaced by +(\S+)/)?.1)
             #expect(try await system.command("status \(successor)").contains(/Replaces +a2/))
@@ -115,14 +112,14 @@ struct TripCommandTests {
     @Test("a command for one booking stops if it splits a trip or cancels a flown leg, and prompts on a terminal")
     func singleCommands() async throws {
         try await withFamily { system in
-            let move = "change a1 --flight DEAR \(longTimeout)"
+            let move = "change a1 --flight DEAR"
             let asked = try await system.onTerminal(move, typing: "n\n", status: 1)
             #expect(asked.contains("Eva (2)") && asked.contains("trip move 1 --leg OUT --to DEAR"), "\(asked)")
             #expect(try await system.command(move, status: 1).contains("Warning: Other bookings keep the flight OUT"))
             try await system.command(move, "--yes")
             try await system.command("flight schedule OUT --departs 2020-01-01T10:00 --force")
             for line in ["cancel a2", "cancel family --group"] {
-                let shown = try await system.onTerminal("\(line) \(longTimeout)", typing: "n\n", status: 1)
+                let shown = try await system.onTerminal(line, typing: "n\n", status: 1)
                 #expect(shown.contains("has departed (OUT)") && shown.contains("bookings trip cancel 2"), "\(shown)")
             }
             #expect(try await confirmed(\.flightID, in: system) == ["DEAR", "OUT", "BACK", "BACK"])
@@ -132,7 +129,7 @@ struct TripCommandTests {
                 #"{"exchange": "bookings", "write": "^(booking\\..*|query\\.(booking|flight))$", "read": ".*"}"#
             try await system.broker("PUT", "topic-permissions/\(system.name)/guest", permissions)
             try await system.command("trip show family", status: 69)
-            let done = try await system.onTerminal("cancel b2 \(longTimeout)", typing: "n\n")
+            let done = try await system.onTerminal("cancel b2", typing: "n\n")
             #expect(done.contains("is cancelled") && !done.contains("Warning"), "\(done)")
         }
     }

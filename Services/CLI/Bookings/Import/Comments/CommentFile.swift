@@ -23,7 +23,7 @@ struct CommentFile {
             return
         }
         try await broker.connected { client throws(ClientError) in
-            await broker.lookups(on: client).fetchInstallation()
+            await broker.queries(on: client).fetchInstallation()
             return await status(by: client)
         }
     }
