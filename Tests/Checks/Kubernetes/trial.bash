@@ -6,15 +6,16 @@ trial_commands() { code_in helm/README.md "$1" | sed -z "s/\\\\\n//g; s/-n caram
 # The nodes already have the image.
 install_trial() { eval "$(trial_commands Install | grep '^helm ') --set $(image_values "$image")"; }
 
-# health_page_has TOKEN TEXT: reads the page through the manual's forwarded port.
+# health_page_has TOKEN REGEX: reads the page through the manual's forwarded port.
 health_page_has() {
     [[ $(${own:+nsenter --net=/run/netns/kube-1} curl -fsS --noproxy '*' -H "Authorization: Bearer $1" \
-        'http://127.0.0.1:8084/health?lang=en') == *"$2"* ]]
+        'http://127.0.0.1:8084/health?lang=en') =~ $2 ]]
 }
 
+# The kubelet doesn't always keep the old container's exit status.
 has_crashed() {
     in_cluster get pods -l app.kubernetes.io/component=booking-intake \
-        -o 'jsonpath={.items[*].status.containerStatuses[*].lastState.terminated.exitCode}' | grep -qw 134
+        -o 'jsonpath={.items[*].status.containerStatuses[*].restartCount}' | grep -q '[1-9]'
 }
 
 # After each command, it waits for what a reader would wait for.
@@ -30,11 +31,18 @@ follow_walk() {
         case $command in
             *port-forward*)
                 eventually health_page_has "$token" 'All is well'
-                while sleep 1; do health_page_has "$token" '' || true; done &
+                while sleep 1; do health_page_has "$token" . || true; done &
                 ;;
             *'create job'*) eventually has_logged ' outcomes' ;;
-            *'kill -ABRT'*) eventually has_crashed && eventually health_page_has "$token" 'booking-intake' && are_ready ;;
-            *'delete pod'*) eventually health_page_has "$token" 'pricing' && are_ready ;;
+            *'kill -ABRT'*)
+                eventually has_crashed
+                eventually health_page_has "$token" 'booking-intake lost a replica'
+                are_ready
+                ;;
+            *'delete pod'*)
+                eventually health_page_has "$token" 'pricing (shut down|replaced|stopped|gained)'
+                are_ready
+                ;;
             *scale*) are_ready ;;
         esac
     done
