@@ -8,12 +8,7 @@ import Foundation
 
 /// Sends the generated commands at a steady rate, and records their confirms and replies.
 package final class Load: Sendable {
-    /// The time limit for a confirm or a reply, after which the command's result counts as unknown. Changes of
-    /// destinations and flights have a longer limit, because the expected results of later commands depend on them.
-    private static func replyTimeout(with planned: PlannedCommand) -> Duration {
-        [.set, .schedule, .end].contains(planned.kind) ? longTimeout : .seconds(60)
-    }
-
+    /// How long a run may make no progress while it waits for a result that it cannot do without.
     static let longTimeout = Duration.seconds(900)
 
     private struct State {
@@ -33,6 +28,8 @@ package final class Load: Sendable {
     /// One client for each publisher.
     private let clients: [BookingClient]
     let chains: ChainSender
+    /// All parts of a run share this timer, because their commands wait in the same backlog.
+    let timer: StallTimer
     private let probe: Probe
     private let translator: Translator
     private let timeline: TimelineRecorder
@@ -42,7 +39,7 @@ package final class Load: Sendable {
 
     init(
         _ clients: [BookingClient], _ chains: ChainSender, _ probe: Probe, _ translator: Translator,
-        _ timeline: TimelineRecorder, _ latencies: Latencies
+        _ timeline: TimelineRecorder, _ latencies: Latencies, _ timer: StallTimer
     ) {
         self.clients = clients
         self.chains = chains
@@ -50,6 +47,7 @@ package final class Load: Sendable {
         self.translator = translator
         self.timeline = timeline
         self.latencies = latencies
+        self.timer = timer
     }
 
     package var sent: Int { state.withLock { $0.sent } }
@@ -167,25 +165,38 @@ package final class Load: Sendable {
         }
     }
 
+    /// When a command without a confirm or a reply counts as unknown. Changes of destinations and flights wait as long
+    /// as the run makes progress, because the expected results of later commands depend on them.
+    private func deadline(for planned: PlannedCommand, since start: ContinuousClock.Instant) -> ContinuousClock.Instant
+    {
+        [.set, .schedule, .end].contains(planned.kind) ? timer.expiry(since: start) : start + .seconds(60)
+    }
+
     /// Publishes a command until it is confirmed or has a reply, each time with the same id.
     func send(_ planned: PlannedCommand) async -> History.Entry {
         let start = ContinuousClock.now
         latencies.begin(planned.command)
         let client = clients[planned.command.requestIDs.first.map(Publishers.index) ?? 0]
+        let queryID = UUID().uuidString.lowercased()
         while true {
-            let remaining = start + Self.replyTimeout(with: planned) - .now
+            let end = deadline(for: planned, since: start)
+            let remaining = end - .now
             do throws(ClientError) {
                 let message = ClientMessage(planned.command.routingKey, planned.command.body, messageID: planned.id)
                 guard planned.wantsReply else {
                     try await client.publish(message, timeout: remaining)
                     return History.Entry(planned: planned, isAcknowledged: true)
                 }
-                let body = try await client.ask(planned.command.routingKey, planned.command.body, timeout: remaining)
+                let body = try await client.ask(
+                    planned.command.routingKey, planned.command.body, id: queryID, timeout: remaining)
+                timer.recordProgress()
                 // The client sends the command again after two seconds.
                 let isRepeated = ContinuousClock.now - start > .milliseconds(1900)
                 let reply = try? translator.reply(body, to: planned.command)
                 return History.Entry(planned: planned, isAcknowledged: true, reply: reply, isRepeated: isRepeated)
             } catch {
+                // Other commands have made progress meanwhile, and have moved the deadline.
+                if .now >= end, .now < deadline(for: planned, since: start) { continue }
                 // Only a returned message has certainly not arrived, so no other error is retried.
                 guard case .nobodyServes = error, remaining > .seconds(1) else {
                     return History.Entry(planned: planned, isAcknowledged: false, isRepeated: planned.wantsReply)

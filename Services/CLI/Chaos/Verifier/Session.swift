@@ -66,20 +66,22 @@ package final class Session: Sendable {
         let queuePrefix = "\(Self.queues)-\(prefix)"
         let ownEvents = SeenEvents(translator) { $0.hasPrefix(prefix + "-") }
         shopListeners = try await ShopListeners(amqpURL, name: queuePrefix, ownEvents)
+        let timer = StallTimer(Load.longTimeout)
         probe = try await Probe(
             amqpURL, name: queuePrefix, to: [.notifications, .customers, .candies, .loyalty], ownEvents,
             onOutcome: { [latencies, timeline] requestID, isConfirmed in
                 latencies.end(requestID, isConfirmed: isConfirmed)
                 timeline.record { $0.outcomes += 1 }
+                timer.recordProgress()
             })
         let chains = ChainSender(addresses, translator, onSend: latencies.begin)
-        load = Load(clients, chains, probe, translator, timeline, latencies)
+        load = Load(clients, chains, probe, translator, timeline, latencies, timer)
         checkoutLoad =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
         if setup.trips {
             let sender = TripSender(
-                addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout,
+                addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timer: timer,
                 onSend: latencies.begin)
             tripLoad = TripLoad(sender: sender, generator: generator, setup: setup)
         } else {
@@ -158,7 +160,7 @@ package final class Session: Sendable {
         let changes = history.load.filter { !$0.isAcknowledged && [.set, .schedule].contains($0.planned.kind) }
         guard changes.isEmpty else {
             throw TestFailure(
-                "changes of destinations or flights were not confirmed within \(Load.longTimeout): "
+                "changes of destinations or flights were not confirmed: "
                     + changes.map(\.planned.id).joined(separator: ", "))
         }
         history.ends = Self.now

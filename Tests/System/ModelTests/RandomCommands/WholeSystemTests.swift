@@ -35,7 +35,8 @@ struct WholeSystemTests {
             let sender = ChainSender(addresses, translator)
             defer { sender.stop() }
             let tripSender = TripSender(
-                addresses, translator, Observer(system.client, translator), isDisturbed: false, timeout: .hang)
+                addresses, translator, Observer(system.client, translator), isDisturbed: false, timer: StallTimer(.hang)
+            )
             defer { tripSender.stop() }
             let result: History
             do {

@@ -17,17 +17,16 @@ package final class TripSender: Sendable {
 
     /// - Parameters:
     ///   - isDisturbed: whether the run may have faults, after which the broker redelivers commands.
-    ///   - timeout: how long to keep waiting while no trip completes a round.
+    ///   - timer: limits the waits. Each completed round counts as progress.
     ///   - onSend: is called with each command when it is sent.
     package init(
         _ addresses: [AMQPAddress], _ translator: Translator, _ observer: Observer, isDisturbed: Bool,
-        timeout: Duration,
-        onSend: @escaping @Sendable (Command) -> Void = { _ in }
+        timer: StallTimer, onSend: @escaping @Sendable (Command) -> Void = { _ in }
     ) {
         chains = ChainSender(addresses, translator, onSend: onSend)
         self.observer = observer
         self.isDisturbed = isDisturbed
-        timer = StallTimer(timeout)
+        self.timer = timer
     }
 
     /// The trips, each with the rounds that have begun.
@@ -36,7 +35,7 @@ package final class TripSender: Sendable {
     package func stop() { chains.stop() }
 
     /// Sends one round after the other.
-    /// - Throws: ``TestFailure`` if a round is still incomplete at the timeout.
+    /// - Throws: ``TestFailure`` if a round is still incomplete when the timer expires.
     @discardableResult
     package func perform(_ plan: Trip) async throws -> Trip {
         var trip = plan
@@ -75,7 +74,7 @@ package final class TripSender: Sendable {
         while round.replies.count < chain.links.count {
             guard !timer.hasExpired(since: start) else {
                 throw TestFailure(
-                    "a command of \(chain.subject) had no reply, and no trip made progress for \(timer.limit)")
+                    "a command of \(chain.subject) had no reply, and nothing made progress for \(timer.limit)")
             }
             // An unconfirmed attempt is not repeated here, because `ChainSender` publishes it again.
             if due <= .now, attempts.last.map(isConfirmed) ?? true {

@@ -14,7 +14,7 @@ final class CheckoutLoad: Sendable {
     private let start = ContinuousClock.now
     private let sent = Locked<[History.Entry]>([])
     private let finished = Locked<[Checkout]>([])
-    private let timer = StallTimer(Load.longTimeout)
+    private var timer: StallTimer { load.timer }
 
     init(_ maker: RushMaker, _ clients: [BookingClient], beside load: Load) {
         self.maker = maker
@@ -151,7 +151,7 @@ final class CheckoutLoad: Sendable {
             }
             try await Task.sleep(for: .milliseconds(200))
         } while !timer.hasExpired(since: start)
-        throw TestFailure("\(step) had no reply, and no checkout made progress for \(timer.limit)")
+        throw TestFailure("\(step) had no reply, and nothing made progress for \(timer.limit)")
     }
 
     /// The nanoseconds since this load was created.
