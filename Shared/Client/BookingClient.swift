@@ -73,6 +73,11 @@ public final class BookingClient: Sendable {
     /// - Throws: ``ClientError/refused(_:)`` immediately if the last node refuses the login, or
     ///   ``ClientError/unreachable(_:)`` after `timeout`.
     public func connect(timeout: Duration = .seconds(10)) async throws(ClientError) {
+        try await connect(timeout: timeout, retries: true)
+    }
+
+    /// - Parameter retries: whether to keep trying until `timeout` after each node has failed once.
+    package func connect(timeout: Duration, retries: Bool) async throws(ClientError) {
         let promise = Promise<Void>()
         Task { [connection] in
             repeat {
@@ -82,7 +87,7 @@ public final class BookingClient: Sendable {
                 } catch {
                     let error = ClientError(error)
                     // Keep trying: the broker may be starting, or the network may not admit a new program yet.
-                    if case .unreachable = error, await !connection.isStopping { continue }
+                    if retries, case .unreachable = error, await !connection.isStopping { continue }
                     promise.finish(.failure(error))
                 }
             } while !promise.isFinished

@@ -69,7 +69,7 @@ extension Broker {
     func fetchInstallationIfReachable() async -> Bool {
         if let addresses = try? BrokerAddresses.find(option: options.url) {
             let client = BookingClient(addresses: addresses, name: name)
-            if (try? await client.connect(timeout: .seconds(1))) != nil {
+            if (try? await client.connect(timeout: timeout, retries: false)) != nil {
                 await queries(on: client).fetchInstallation()
             }
             await client.close()

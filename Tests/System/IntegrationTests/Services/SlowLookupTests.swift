@@ -19,12 +19,16 @@ struct SlowLookupTests {
         return done.output + done.errors
     }
 
-    /// Returns a command that queues a passenger whose age depends on the departure of flight A.
-    private func importing(on system: TestSystem) throws -> String {
+    /// Writes a list with a passenger whose age depends on the departure of flight A, and returns its path.
+    private func list(on system: TestSystem) throws -> String {
         let path = "\(TestEnvironment.folder)/\(system.name).csv"
         try "name,date of birth,email,destination,flight_id\nEva Gil,2020-01-01,eva@example.com,Cali,A\n"
             .write(toFile: path, atomically: true, encoding: .utf8)
-        return "import \(path) --no-wait --doubles"
+        return path
+    }
+
+    private func importing(on system: TestSystem) throws -> String {
+        "import \(try list(on: system)) --no-wait --doubles"
     }
 
     @Test("a delay of several seconds changes no time zone, check or age")
@@ -55,6 +59,23 @@ struct SlowLookupTests {
             _ = try await imported
             try await eventually("Eva is stored") { try await system.bookings("passenger_name = 'Eva Gil'") == 1 }
             #expect(try await system.stored("SELECT max(passenger_age) FROM bookings") == 79)
+        }
+    }
+
+    @Test("a dry run waits for a broker that is slow to accept the connection")
+    func slowBroker() async throws {
+        try await TestSystem.with(["booking-intake"], environment: madrid) { system in
+            var url = try #require(URLComponents(string: system.amqpURL))
+            let address = try await MovingAddress(to: try #require(url.port))
+            defer { address.close() }
+            url.port = address.port
+            let line = "import \(try list(on: system)) --dry-run --json --url \(try #require(url.string))"
+
+            address.setSilent(true)
+            async let summary = bookings(line, on: system)
+            try await Task.sleep(for: .seconds(3))
+            address.setSilent(false)
+            #expect(try await summary.contains(#""currency":"EUR""#))
         }
     }
 
