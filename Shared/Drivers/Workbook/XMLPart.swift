@@ -5,12 +5,12 @@ import Glibc
 /// data that they need.
 ///
 /// Document type declarations are refused: no spreadsheet writes them, and their entities can expand to any size.
-/// Expat's memory is limited (`shim.h`).
-@safe class XMLPart {
+class XMLPart {
     /// Longer texts are truncated. No field of a booking is that long.
     private static let maxTextSize = 64 * 1024
 
-    private let parser: XML_Parser
+    /// Nil after ``read(from:upTo:)``, so that a workbook holds the memory of only the parts that it is still reading.
+    private var parser: ExpatParser?
     private let name: String
     private var failure: WorkbookError?
     private var isInText = false
@@ -24,12 +24,12 @@ import Glibc
     final var isDone = false
 
     init(_ name: String) throws(WorkbookError) {
-        guard let parser = unsafe caramelo_xml_parser() else { throw WorkbookError("out of memory", isLocal: true) }
-        unsafe self.parser = parser
+        guard let parser = ExpatParser() else { throw WorkbookError("out of memory", isLocal: true) }
+        self.parser = parser
         self.name = name
-        unsafe XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
+        unsafe XML_SetUserData(parser.handle, Unmanaged.passUnretained(self).toOpaque())
         unsafe XML_SetElementHandler(
-            parser,
+            parser.handle,
             { context, name, attributes in
                 guard let name = unsafe name, let attributes = unsafe attributes else { return }
                 let element = unsafe XMLAttributes.local(name)
@@ -39,16 +39,14 @@ import Glibc
                 guard let name = unsafe name else { return }
                 unsafe XMLPart.of(context)?.finish(XMLAttributes.local(name))
             })
-        unsafe XML_SetCharacterDataHandler(parser) { context, text, count in
+        unsafe XML_SetCharacterDataHandler(parser.handle) { context, text, count in
             unsafe XMLPart.of(context)?.add(UnsafeRawBufferPointer(start: text, count: Int(count)))
         }
-        unsafe XML_SetStartDoctypeDeclHandler(parser) { context, _, _, _, _ in
+        unsafe XML_SetStartDoctypeDeclHandler(parser.handle) { context, _, _, _, _ in
             guard let part = unsafe XMLPart.of(context) else { return }
             part.stop(WorkbookError("its part \(part.name) has a document type declaration, which is not allowed"))
         }
     }
-
-    deinit { unsafe XML_ParserFree(parser) }
 
     /// Called at the start tag of each element.
     func start(_ name: String, _ attributes: XMLAttributes) throws(WorkbookError) {}
@@ -57,16 +55,15 @@ import Glibc
 
     /// Parses the next chunk. An empty chunk marks the end of the part.
     final func read(_ piece: [UInt8]) throws(WorkbookError) {
-        let status = unsafe piece.withUnsafeBytes { bytes in
-            unsafe XML_Parse(parser, bytes.baseAddress, Int32(bytes.count), piece.isEmpty ? 1 : 0)
-        }
+        let isParsed = parser?.parse(piece) ?? false
         if let failure { throw failure }
-        if status == XML_STATUS_ERROR { throw .damaged(name) }
+        if !isParsed { throw .damaged(name) }
     }
 
     /// Parses the part until its end or until `isDone` is set. Does nothing if the archive lacks the part.
     /// - Parameter limit: the part's maximum uncompressed size in bytes.
     final func read(from archive: ZipArchive, upTo limit: Int = 16 << 20) throws(WorkbookError) {
+        defer { parser = nil }
         guard try archive.open(name) else { return }
         var size = 0
         repeat {
@@ -106,7 +103,7 @@ import Glibc
     /// Expat.
     private func stop(_ error: WorkbookError) {
         failure = failure ?? error
-        unsafe XML_StopParser(parser, 0)
+        unsafe XML_StopParser(parser?.handle, 0)
     }
 
     private static func of(_ context: UnsafeMutableRawPointer?) -> XMLPart? {

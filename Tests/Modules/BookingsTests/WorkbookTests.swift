@@ -147,4 +147,13 @@ import Testing
         let cut = SampleWorkbook(sheets: [("A", "<row><c><v>1</v></row>")])
         #expect(message(cut)?.contains("damaged") == true)
     }
+
+    @Test("a workbook that has reached the memory limit does not affect another one") func memoryIsNotShared() throws {
+        try SampleWorkbook(sheets: [("A", String(repeating: "<a>", count: 2_000_000))]).with { path in
+            let deep = try Workbook(path: path)
+            defer { withExtendedLifetime(deep) {} }
+            #expect(throws: WorkbookError.self) { try deep.next() }
+            #expect(try rows(SampleWorkbook(sheets: [("A", text("Ana"))])) == [["Ana"]])
+        }
+    }
 }
