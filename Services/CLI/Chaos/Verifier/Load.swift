@@ -177,7 +177,7 @@ package final class Load: Sendable {
         let start = ContinuousClock.now
         latencies.begin(planned.command)
         let client = clients[planned.command.requestIDs.first.map(Publishers.index) ?? 0]
-        let queryID = UUID().uuidString.lowercased()
+        let messageID = UUID().uuidString.lowercased()
         while true {
             let end = deadline(for: planned, since: start)
             let remaining = end - .now
@@ -188,7 +188,7 @@ package final class Load: Sendable {
                     return History.Entry(planned: planned, isAcknowledged: true)
                 }
                 let body = try await client.ask(
-                    planned.command.routingKey, planned.command.body, id: queryID, timeout: remaining)
+                    planned.command.routingKey, planned.command.body, id: messageID, timeout: remaining)
                 timer.recordProgress()
                 // The client sends the command again after two seconds.
                 let isRepeated = ContinuousClock.now - start > .milliseconds(1900)

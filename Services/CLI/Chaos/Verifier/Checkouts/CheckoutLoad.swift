@@ -14,7 +14,6 @@ final class CheckoutLoad: Sendable {
     private let start = ContinuousClock.now
     private let sent = Locked<[History.Entry]>([])
     private let finished = Locked<[Checkout]>([])
-    private var timer: StallTimer { load.timer }
 
     init(_ maker: RushMaker, _ clients: [BookingClient], beside load: Load) {
         self.maker = maker
@@ -146,12 +145,12 @@ final class CheckoutLoad: Sendable {
         let start = ContinuousClock.now
         repeat {
             if let reply = await attempt() {
-                timer.recordProgress()
+                load.timer.recordProgress()
                 return reply
             }
             try await Task.sleep(for: .milliseconds(200))
-        } while !timer.hasExpired(since: start)
-        throw TestFailure("\(step) had no reply, and nothing made progress for \(timer.limit)")
+        } while !load.timer.hasExpired(since: start)
+        throw TestFailure("\(step) had no reply, and nothing made progress for \(load.timer.limit)")
     }
 
     /// The nanoseconds since this load was created.
