@@ -95,9 +95,9 @@ struct JQTests {
 
     @Test("see nothing of the service's environment")
     func environment() async throws {
-        setenv("CARAMELO_SECRET", "secret", 1)
+        try #require(ProcessInfo.processInfo.environment["PATH"] != nil)
         let seen = try await run("[$ENV, env]", "{}")[0]
-        #expect(seen.contains("/nonexistent") && !seen.contains("secret") && !seen.contains("PATH"), "\(seen)")
+        #expect(seen.contains("/nonexistent") && !seen.contains("PATH"), "\(seen)")
     }
 
     @Test(
