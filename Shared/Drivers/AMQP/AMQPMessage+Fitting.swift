@@ -20,7 +20,7 @@ extension String {
     package func prefix(wireBytes limit: Int) -> String {
         var size = 0
         let scalars = unicodeScalars.prefix { scalar in
-            size += WireText.bytes(String(scalar))?.count ?? scalar.utf8.count
+            size += String(scalar).wireSize
             return size <= limit
         }
         return String(scalars)

@@ -29,7 +29,7 @@ extension AMQPMessage {
 
 extension AMQPTable {
     /// The encoded size in bytes, without the table's length prefix.
-    package var encodedSize: Int { reduce(0) { $0 + 1 + $1.key.utf8.count + $1.value.encodedSize } }
+    package var encodedSize: Int { reduce(0) { $0 + 1 + $1.key.wireSize + $1.value.encodedSize } }
 }
 
 extension AMQPValue {
@@ -39,7 +39,7 @@ extension AMQPValue {
         case .bool: 2
         case .int, .double, .timestamp: 9
         case .decimal: 6
-        case .text(let text): 5 + text.utf8.count
+        case .text(let text): 5 + text.wireSize
         case .bytes(let bytes): 5 + bytes.count
         case .table(let table): 5 + table.encodedSize
         case .array(let values): values.reduce(5) { $0 + $1.encodedSize }

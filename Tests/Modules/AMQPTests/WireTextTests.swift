@@ -22,4 +22,15 @@ struct WireTextTests {
         let bytes = Array("a\u{301} 😀".utf8) + [0xfe]
         #expect(unsafe bytes.withUnsafeBytes { unsafe WireText.text($0) } == "a\u{301} 😀\u{10FFFE}")
     }
+
+    @Test("count with their size on the wire, so that a header that fits is kept")
+    func sizeOnTheWire() {
+        func text(_ count: Int) -> String {
+            unsafe [UInt8](repeating: 0xff, count: count).withUnsafeBytes { unsafe WireText.text($0) }
+        }
+        var message = AMQPMessage()
+        message.headers = [text(10): .text(text(40_000))]
+        #expect(message.headers.encodedSize == 1 + 10 + 5 + 40_000)
+        #expect(message.shedHeaders { _ in false }.isEmpty)
+    }
 }
