@@ -9,9 +9,9 @@ INDEXES = [ROOT / "docs/README.md", ROOT / "docs/reference/messages.md"]
 # the headings of helm/README.md, which the chart's checks cover.
 NAMED_BY_RELEASES = [
     *(f"integrating/{name}" for name in "checkout first-booking publishing trips".split()),
-    *(f"operating/{name}" for name in """broker-loss chaos currency kubernetes lost-data monitoring move-servers production
-        publishers rollback servers sizing""".split()),
-    "reference/licences", "reference/settings",
+    *(f"operating/{name}" for name in """broker-loss chaos compose currency kubernetes lost-data monitoring move-servers
+        production publishers rollback servers sizing""".split()),
+    "reference/settings",
 ]
 
 

@@ -35,7 +35,7 @@ def test_stored_data_opens(servers, binaries, version):
         recorded = read_json_lines(HERE / version / "answers.jsonl")
         assert_intended("data", {version: compare(recorded, results, "answer", value_differences)})
         assert_not_rebuilt(before, figures_control(installation))
-        run_script("afterwards", installation)
+        run_script("afterwards", installation, version)
         installation.stop_all()
 
 

@@ -1,13 +1,19 @@
 # shellcheck shell=bash
-# The functions of backlog.txt and backlog-done.txt. Each booking is for a child on flight B1, with the address ID@example.com.
+# The functions of backlog.txt and backlog-done.txt. Each booking is for a child, with the address ID@example.com.
 
 send() { "${BASH_SOURCE[0]%/*}/send" "$@"; }
 sql() { psql -XAtq -v ON_ERROR_STOP=1 -d "$DATABASE_URL" -c "$1"; }
 
-# request_of ID: prints the body of a booking.request.
+# request_of ID: prints the body of a booking.request for flight B1.
 request_of() {
     jq -nc --arg id "$1" '{request_id: $id, passenger_name: "Luis Gómez", passenger_age: 9, email: "\($id)@example.com",
         destination: "Leticia", flight_id: "B1"}'
+}
+
+# promotion_of ID [HOLD]: prints the body of a booking.request for flight C1, with a pet and the promotion.
+promotion_of() {
+    request_of "$1" | jq -c --arg hold "${2:-}" '. + {destination: "Cartagena", flight_id: "C1", has_pet: true, has_promotion: true}
+        + if $hold == "" then {} else {hold_id: $hold} end'
 }
 
 # group_of ID: prints the body of a booking.group with the members ID.1 and ID.2.
@@ -46,6 +52,15 @@ are() {
     local id
     for id in "${@:2}"; do
         booking "$id" | holds ".[0].status == \"$1\"" || return
+    done
+}
+
+# costs FARE DISCOUNT TAX PET-TAX ID...: succeeds if each booking is confirmed with these amounts, in the minor unit.
+costs() {
+    local id
+    for id in "${@:5}"; do
+        booking "$id" | holds ".[0] | [.status, .base_fare, .discount, .tax, .pet_tax, .total_price]
+            == [\"confirmed\", $1, $2, $3, $4, $1 - $2 + $3 + $4]" || return
     done
 }
 

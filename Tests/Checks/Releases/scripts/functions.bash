@@ -14,15 +14,15 @@ book() {
     # The command refuses a second name or destination.
     [[ " $* " == *" --name "* ]] || options+=(--name "Ana Gómez")
     [[ " $* " == *" --destination "* ]] || options+=(--destination Cali)
-    # The scripts seat the same passenger repeatedly, which needs an option that releases up to 1.4 lack.
-    [[ " $* " != *" --flight "* || $(command bookings request --help) != *--doubles* ]] || options+=(--doubles)
+    # The scripts seat the same passenger repeatedly.
+    [[ " $* " != *" --flight "* ]] || options+=(--doubles)
     bookings request --json --id "$1" "${options[@]}" "${@:2}"
 }
 
-# book_flights ID FLIGHT FLIGHT: books an adult and a child on both flights, without naming a destination.
+# book_flights ID FLIGHT FLIGHT OPTION...: books an adult and a child on both flights, without naming a destination.
 book_flights() {
     bookings request --json --id "$1" --name "Ana Gómez" --age 34 --email "$1@example.com" --with "Luis Gómez, 9" \
-        --flight "$2" --flight "$3"
+        --flight "$2" --flight "$3" "${@:4}"
 }
 
 # schedule ID SEATS OPTION...: a flight to Cali that does not depart while these recordings are in use.
@@ -44,6 +44,13 @@ publish() {
 hold() {
     amqp-publish --url="$AMQP_URL" --exchange=bookings --routing-key=seats.hold.shop-7 --persistent \
         --content-type=application/json --body="{\"hold_id\": \"$1\", \"flights\": [{\"flight_id\": \"$2\", \"seats\": $3}]}"
+}
+
+# Keeps all holds with seats left in force, whenever the recording is loaded.
+extend_holds() {
+    sql "UPDATE held_seats SET expires_at = '2098-01-01' WHERE seats > 0;
+        UPDATE holds SET expires_at = '2098-01-01' WHERE hold_id IN (SELECT hold_id FROM held_seats WHERE seats > 0);
+        UPDATE flights SET held_until = '2098-01-01' WHERE flight_id IN (SELECT flight_id FROM held_seats WHERE seats > 0)"
 }
 
 # Prints the URL of the management API with the login of AMQP_URL.
