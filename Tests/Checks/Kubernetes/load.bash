@@ -7,15 +7,14 @@ start_load() {
     in_cluster create job chaos --from cronjob/caramelo-chaos --dry-run=client -o json |
         jq --arg seconds "$1" --arg node "${own:+kube-1}" '.spec.template.spec |=
             (.nodeName = $node | (.containers[0].env[] | select(.name == "CHAOS_SECONDS")).value = $seconds)' |
-        with_upgrade_options | in_cluster create -f -
+        with_current_verifier | in_cluster create -f -
     eventually has_logged ' outcomes'
 }
 
 # Across an upgrade, the Job needs this release's verifier, which knows the rules of both releases.
-with_upgrade_options() {
+with_current_verifier() {
     if [[ -z ${is_upgrading:-} ]]; then cat && return; fi
-    jq --arg image "$image" '.spec.template.spec.containers[0] |=
-        (.image = $image | .command[-1] |= sub("--yes"; "--yes --upgrading"))'
+    jq --arg image "$image" '.spec.template.spec.containers[0].image = $image'
 }
 
 has_logged() { [[ $(in_cluster logs job/chaos) == *"$1"* ]]; }

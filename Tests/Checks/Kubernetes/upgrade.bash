@@ -26,21 +26,9 @@ install_previous() {
 upgrade_to_this_release() {
     upgrade --set "$(image_values "$image")"
     runs_version "$release_version"
-    in_cluster wait job --selector app.kubernetes.io/component=move-bindings --for condition=complete --timeout "${hang}s"
-}
-
-# Runs the manual's command in a copy of the chart's Job, whose pod may reach the management API.
-restore_bindings() {
-    in_cluster get job --selector app.kubernetes.io/component=move-bindings -o json | jq '.items[0].spec.template
-        | .metadata.labels |= with_entries(select(.key | startswith("app.")))
-        | .spec.containers[0].command[-1] |= sub("--wait"; "--bindings 1.4")
-        | {apiVersion: "batch/v1", kind: "Job", metadata: {name: "restore-bindings"}, spec: {template: .}}' | in_cluster create -f -
-    in_cluster wait job restore-bindings --for condition=complete --timeout "${hang}s"
-    in_cluster delete job restore-bindings
 }
 
 roll_back_to_previous() {
-    restore_bindings
     helm rollback caramelo -n "$namespace"
     runs_version "$(<"$scratch/previous-runs")"
 }
