@@ -58,6 +58,8 @@ package enum MetricDescriptions {
         "caramelo.inbox.full": "1 while the inbox is at its size limit, and further commands wait in the broker.",
         "caramelo.inbox.oldest.seconds": "The age of the oldest stored command.",
         "caramelo.inbox.ready.subjects": "Bookings, groups, flights and destinations with a command that is due.",
+        "caramelo.offers.outdated": "Flights and destinations that wait for pricing to compute their prices.",
+        "caramelo.offers.outdated.seconds": "The longest time for which a flight or destination has waited for prices.",
         "caramelo.refunds.cents": "Prices of the cancelled bookings, in the currency's minor unit.",
         "caramelo.rejected.bookings": "Requests rejected.",
         "caramelo.takings.cents": "Prices of the confirmed bookings, in the currency's minor unit.",

@@ -21,7 +21,8 @@ public struct BookingRequest: FieldTable {
         get { givenPet ?? false }
         set { givenPet = newValue }
     }
-    /// Whether the promotion applies, which deducts 10 % of the base fare. The default is as for ``hasPet``.
+    /// Whether the promotion applies, which deducts the tariff's share of the base fare, by default 10 %. The
+    /// default is as for ``hasPet``.
     public var hasPromotion: Bool {
         get { givenPromotion ?? false }
         set { givenPromotion = newValue }

@@ -27,7 +27,7 @@ extension CommandReply {
         public static let wrongOrigin: Self = "wrong_origin"
         /// The flight has departed.
         public static let flightDeparted: Self = "flight_departed"
-        /// The flight's sale has ended.
+        /// The flight's sale has ended, or the flight has no price yet.
         public static let saleClosed: Self = "sale_closed"
         /// The flight has too few free seats.
         public static let flightFull: Self = "flight_full"
@@ -39,6 +39,8 @@ extension CommandReply {
         public static let seatsBelowTaken: Self = "seats_below_taken"
         /// A flight's destination or origin cannot change while seats are taken or held.
         public static let seatsTaken: Self = "seats_taken"
+        /// The stored tariff is not the revision that the command was meant to replace.
+        public static let tariffChanged: Self = "tariff_changed"
         /// The id was already used for a message with different contents, or a group contains a known request.
         public static let requestIDReused: Self = "request_id_reused"
         /// The assistant does not understand the question, or cannot answer it; see ``CommandReply/suggestions``.

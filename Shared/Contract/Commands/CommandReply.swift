@@ -45,6 +45,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public private(set) var suggestions: [String]?
     /// With the code `not_confirmed`, the request id of the booking that has replaced the named booking in an exchange.
     public package(set) var replacedBy: String?
+    /// The revision of the tariff that `tariff.set` has stored; nil for other commands.
+    public package(set) var revision: Int?
 
     /// Returns a successful reply to `flight.cancel`, with the numbers of moved and cancelled bookings.
     public static func cancelled(moved: Int, cancelled: Int) -> CommandReply {
@@ -95,7 +97,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     private enum CodingKeys: String, CodingKey {
         case ok, superseded, code
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
-        case purged
+        case purged, revision
         case requestIDs = "request_ids"
         case seatsHeld = "seats_held"
         case replacedBy = "replaced_by"

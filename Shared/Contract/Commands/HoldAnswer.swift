@@ -33,12 +33,16 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
             baseFare = fare.baseFare
             tax = fare.tax
             petTax = fare.petTax
-            promotionDiscount = fare.price(hasPromotion: true).discount
+            promotionDiscount = fare.discount
+        }
+
+        package var fare: FareAmounts {
+            FareAmounts(baseFare: baseFare, tax: tax, petTax: petTax, discount: promotionDiscount)
         }
 
         /// Returns the price of one held seat. Send its total as the request's ``BookingRequest/expectedTotal``.
         public func price(hasPet: Bool = false, hasPromotion: Bool = false) -> Price {
-            Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
+            fare.price(hasPet: hasPet, hasPromotion: hasPromotion)
         }
 
         private enum CodingKeys: String, CodingKey {

@@ -23,10 +23,12 @@ extension BookingOutcome {
         public static let wrongDestination: Self = "wrong_destination"
         /// The flight has departed.
         public static let flightDeparted: Self = "flight_departed"
-        /// The flight's sale has ended.
+        /// The flight's sale has ended, or the flight has no price yet.
         public static let saleClosed: Self = "sale_closed"
         /// The flight has no free seat.
         public static let flightFull: Self = "flight_full"
+        /// The request claims the promotion, but the tariff offers none for this sale.
+        public static let noPromotion: Self = "no_promotion"
         /// The price is not the agreed price; ``BookingOutcome/currentTotal`` has the actual price.
         public static let priceChanged: Self = "price_changed"
         /// Another request of the same group or exchange cannot be booked.
@@ -37,13 +39,15 @@ extension BookingOutcome {
         /// The reasons for a rejection that this release knows, in the order of the checks.
         package static let rejections: [Self] = [
             .invalidRequest, .expired, .unknownDestination, .holdUsed, .unknownFlight, .flightCancelled,
-            .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .priceChanged, .group,
+            .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .noPromotion, .priceChanged, .group,
         ]
 
         /// Whether a registered flight was checked, and could not be sold as requested.
         package var concernsKnownFlight: Bool {
-            [.holdUsed, .flightCancelled, .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .priceChanged]
-                .contains(self)
+            [
+                .holdUsed, .flightCancelled, .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .noPromotion,
+                .priceChanged,
+            ].contains(self)
         }
 
         /// The reason that rejects a request where this code would refuse a command.

@@ -216,7 +216,7 @@ struct JSONNumber: Equatable {
     /// The decimal digits without leading and trailing zeros; empty for zero.
     let digits: [UInt8]
     /// The position of the decimal point, counted from before the first digit.
-    let exponent: Int
+    var exponent: Int
 
     /// Parses `text`, which must be a valid JSON number.
     init(_ text: ArraySlice<UInt8>) {

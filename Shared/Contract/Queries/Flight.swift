@@ -32,11 +32,11 @@ public struct Flight: Codable, Sendable, Equatable {
     public var origin: String?
     /// The arrival time; nil if the flight has none.
     public var arrivesAt: Timestamp?
-    /// The flight's own fare, in minor units; nil if the destination's fare applies.
+    /// The flight's own fare, in minor units; nil if the tariff's or the destination's fare applies.
     public var baseFare: Int?
-    /// The flight's own tax, in minor units; nil if the destination's tax applies.
+    /// The flight's own tax, in minor units; nil if the tariff's or the destination's tax applies.
     public var tax: Int?
-    /// The flight's own pet tax, in minor units; nil if the destination's pet tax applies.
+    /// The flight's own pet tax, in minor units; nil if the tariff's or the destination's pet tax applies.
     public var petTax: Int?
     /// The time at which the sale ends; nil if it ends at departure.
     public var saleEndsAt: Timestamp?
@@ -44,7 +44,7 @@ public struct Flight: Codable, Sendable, Equatable {
     public var seatsHeld: Int?
     /// The number of seats that are neither taken nor held; nil in the replies of releases up to 0.4.
     public var seatsFree: Int?
-    /// The price of one seat without pet and promotion, in minor units; nil in the replies of releases up to 0.4.
+    /// The present price of one seat without pet and promotion, in minor units; nil if the flight has no price yet.
     public var totalPrice: Int?
     /// The IANA name of the origin's time zone; nil if none is set.
     public var originTimeZone: String?

@@ -266,6 +266,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var commands: Waiting?
     /// The commands in the inbox that are ready to execute, because they wait for no booking.
     package var due: Waiting?
+    /// The flights and destinations that wait for pricing to compute their prices. Only booking-intake reports them.
+    package var offers: Waiting?
     /// The queues of this replica that make no progress.
     package var stalls: [Stall]?
     /// What a lock in PostgreSQL holds up, such as `flight CM201`. Only booking-intake reports these subjects.

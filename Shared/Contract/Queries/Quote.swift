@@ -8,10 +8,15 @@ public struct QuoteRequest: TableMessage {
     public var destination = ""
     /// Whether to include the pet tax.
     public var hasPet = false
-    /// Whether to deduct the promotion's 10 % of the base fare.
+    /// Whether to deduct the promotion.
     public var hasPromotion = false
     /// The id of the flight to price and check; nil uses the destination's fare, and checks no flight.
     public var flightID: String?
+    /// The size of the party, 1 to 50; nil means 1. All seats of a party cost what the last of them costs.
+    public var seats: Int?
+    /// The number of seats on the same flight that the party gives up in a ``TripExchange``, 0 to 50. They do not count
+    /// in the flight's load.
+    public var replacedSeats: Int?
 
     /// Creates an empty query. Set ``destination`` before you send it.
     public init() {}
@@ -24,17 +29,25 @@ public struct QuoteRequest: TableMessage {
         self.flightID = flightID
     }
 
-    package static let fields = [
-        MessageField("destination", required: \Self.destination, Rules.destination),
-        MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
-        MessageField("has_promotion", withDefault: \Self.hasPromotion, Rules.flag),
-        MessageField("flight_id", \Self.flightID, Rules.flightID),
+    package static let fields =
+        [
+            MessageField("destination", required: \Self.destination, Rules.destination),
+            MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
+            MessageField("has_promotion", withDefault: \Self.hasPromotion, Rules.flag),
+            MessageField("flight_id", \Self.flightID, Rules.flightID),
+        ] + partyFields
+
+    private static let partyFields = [
+        MessageField("seats", \Self.seats, .integer(BookingGroup.sizes)),
+        MessageField("replaced_seats", \Self.replacedSeats, .integer(0...BookingGroup.sizes.upperBound)),
     ]
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if the destination is missing, or if a field other than `request_id` is invalid.
     package static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
-        var fields = try Fields.of(body, named: BookingRequest.fieldNames)
+        var fields = try Fields.of(body, named: BookingRequest.fieldNames + partyFields.map(\.name))
+        var party = QuoteRequest()
+        for field in partyFields { field.read(&fields, &party) }
         if BookingRequest(&fields).holdID != nil {
             fields.report("hold_id", "is not allowed: the reply to seats.hold has the held price", .notAllowed)
         }

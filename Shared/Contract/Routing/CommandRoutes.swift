@@ -28,8 +28,9 @@ package struct CommandRoutes: Sendable {
                 | `flight_cancelled` | names a flight that was cancelled |
                 | `wrong_destination` | names a flight to a different destination |
                 | `flight_departed` | names a flight that has departed |
-                | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
+                | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold; or has no price yet |
                 | `flight_full` | names a flight without a free seat |
+                | `no_promotion` | claims a promotion of 0 %, and has no `expected_total` that accepts the full price |
                 | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
                 | `group` | belongs to a group in which another request cannot be booked |
                 """))
@@ -104,7 +105,7 @@ package struct CommandRoutes: Sendable {
                 The flight cannot be changed after departure. A new flight must have the same destination and, if both
                 flights have an origin, the same origin. With a publisher's name in the key, the change is also refused
                 with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
-                its own fare and the new fare and tax exceed the booking's.
+                an amount of its own or from the tariff, and the new fare, tax and pet tax exceed the booking's.
 
                 To change a field that affects the price, use `trip.exchange`. `passenger_age`, `destination`, `has_pet`
                 and `has_promotion` are accepted here only if they equal the booking's values. The reply has
@@ -153,7 +154,8 @@ package struct CommandRoutes: Sendable {
             details: """
                 A new destination needs `base_fare`, `tax` and `pet_tax`. For a registered destination, an omitted field
                 keeps its value. `time_zone` also applies to an origin of the same name. Every request that is accepted
-                after the reply `{"ok": true}` uses the new fare and taxes.
+                after the reply `{"ok": true}` uses the new fare and taxes. While the tariff has rules, that reply waits
+                until pricing has priced the destination's flights.
 
                 A command with the `message_id` and contents of one that was applied in the last 30 days has no effect,
                 and the reply has `"repeated": true`. The reply has `"superseded": true`, and nothing changes, if
@@ -177,7 +179,9 @@ package struct CommandRoutes: Sendable {
                 reply lists the groups whose flights the new times put out of order, in `broken_trips`.
 
                 `message_id` and `revision` work as in `destination.set`. Every request that is accepted after the reply
-                `{"ok": true}` uses the new values. The command is refused in these cases:
+                `{"ok": true}` uses the new values. While the tariff has rules, that reply waits until pricing has
+                priced the flight. Until then, the flight keeps its former price, and a new flight is `sale_closed`.
+                The command is refused in these cases:
 
                 - `invalid_request`: a field is `null` in place of a stored value, or a new flight lacks a field.
                 - `seats_below_taken`: the flight would have fewer seats than are taken or held.

@@ -45,16 +45,20 @@ package struct QueryRoutes: Sendable {
         documentation: .init(
             title: "Quote query", summary: "Get the price of a booking without making it.",
             details: """
-                The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
-                price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
-                destination gets `unknown_destination`.
+                The quote has the present price. If the query has a `flight_id`, the reply has the price of one seat in a
+                party of `seats` on that flight, repeats the id, and includes a `reason` if the party cannot be booked
+                now. An unregistered destination gets `unknown_destination`. A flight or destination that has no price
+                yet gets the refusal `sale_closed`.
                 """))
 
     package let queryDestination = TypedRoute(
         .query, RoutingKey.queryDestination, DestinationQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
             title: "Destination query", summary: "Get the current fare and taxes of a destination.",
-            details: "An unregistered destination gets `not_found`."))
+            details: """
+                A flight's own amounts and the tariff override these amounts; `query.quote` has the price that is
+                charged. An unregistered destination gets `not_found`.
+                """))
 
     package let queryDestinations = TypedRoute(
         .query, RoutingKey.queryDestinations, DestinationsQuery.read, to: QueueName.intakeQueries, from: .everybody,
@@ -79,7 +83,8 @@ package struct QueryRoutes: Sendable {
                 To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
                 `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
                 has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
-                found only if the query names that destination.
+                found only if the query names that destination. With `seats`, `total_price` is the price of one seat in
+                a party of that size.
 
                 If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
                 `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
@@ -123,7 +128,7 @@ package struct QueryRoutes: Sendable {
         .query, RoutingKey.queryAdvice, AdviceQuery.read, to: QueueName.forecasts, from: .upstreamAndOperator,
         documentation: .init(
             title: "Advice query", summary: "Get recommendations for candy purchases and fare changes.",
-            details: "No recommendation is applied automatically. Use `destination.set` to change a fare."))
+            details: "No recommendation is applied automatically. Use `tariff.set` to change prices."))
 
     package let queryAsk = TypedRoute(
         .query, RoutingKey.queryAsk, AskQuery.read, to: QueueName.questions, from: .upstreamAndOperator,

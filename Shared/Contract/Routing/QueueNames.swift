@@ -10,7 +10,7 @@ package enum QueueName {
     package static let groups = "booking-intake.groups"
     /// The queue for `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
     package static let holds = "booking-intake.holds"
-    /// The queue for `destination.set` and `flight.schedule`.
+    /// The queue for `destination.set`, `flight.schedule` and `tariff.set`.
     package static let changes = "booking-intake.changes"
     /// The queue for simple database queries, such as `query.booking`, and for `query.quote`, which needs the stored
     /// fare.
@@ -34,7 +34,7 @@ package enum QueueName {
     package static let database = "booking-intake.database"
     /// The queue in which pricing receives `booking.accepted`.
     package static let accepted = "pricing.accepted"
-    /// The queue for `quote.fared`.
+    /// The queue for `quote.fared`, and for the queries that apply the tariff.
     package static let quotes = "pricing.quotes"
     /// The queue in which candy-accounting receives confirmed, backfilled and replayed bookings.
     package static let candies = "candy-accounting.confirmed"

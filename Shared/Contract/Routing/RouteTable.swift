@@ -23,12 +23,14 @@ package final class RouteTable: Sendable {
     private let commands = CommandRoutes()
     private let queries = QueryRoutes()
     private let trips = TripRoutes()
+    private let tariff = TariffRoutes()
     private let events = EventRoutes()
     private let internals = InternalRoutes()
 
     package subscript<Member>(dynamicMember path: KeyPath<CommandRoutes, Member>) -> Member { commands[keyPath: path] }
     package subscript<Member>(dynamicMember path: KeyPath<QueryRoutes, Member>) -> Member { queries[keyPath: path] }
     package subscript<Member>(dynamicMember path: KeyPath<TripRoutes, Member>) -> Member { trips[keyPath: path] }
+    package subscript<Member>(dynamicMember path: KeyPath<TariffRoutes, Member>) -> Member { tariff[keyPath: path] }
     package subscript<Member>(dynamicMember path: KeyPath<EventRoutes, Member>) -> Member { events[keyPath: path] }
     package subscript<Member>(dynamicMember path: KeyPath<InternalRoutes, Member>) -> Member {
         internals[keyPath: path]

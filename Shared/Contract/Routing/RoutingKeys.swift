@@ -14,6 +14,8 @@ public enum RoutingKey {
     public static let destinationSet = "destination.set"
     /// The command that registers or changes a flight (``FlightSchedule``).
     public static let flightSchedule = "flight.schedule"
+    /// The command that replaces the tariff (``TariffSet``).
+    public static let tariffSet = "tariff.set"
 
     /// The command that corrects a confirmed booking (``BookingChange``).
     public static let bookingChange = "booking.change"
@@ -68,6 +70,14 @@ public enum RoutingKey {
     public static let queryFlights = "query.flights"
     /// The query for the price of a booking (``QuoteRequest``).
     public static let queryQuote = "query.quote"
+    /// The query for the tariff (``TariffQuery``).
+    public static let queryTariff = "query.tariff"
+    /// The query for a current or former tariff with its author (``TariffRevisionQuery``).
+    package static let queryTariffRevision = "query.tariff_revision"
+    /// The query for the changes that a tariff would cause (``TariffPreviewQuery``).
+    package static let queryTariffPreview = "query.tariff_preview"
+    /// The query for the price steps of flights (``PricesQuery``).
+    package static let queryPrices = "query.prices"
     /// The query for the statistics (``ReportQuery``).
     public static let queryReport = "query.report"
     /// The query for a forecast of bookings (``ForecastQuery``).
@@ -128,6 +138,12 @@ public enum RoutingKey {
     package static let eventRefused = "event.refused"
     /// The internal message with which booking-intake forwards a quote query to pricing (`QuoteFared`).
     public static let quoteFared = "quote.fared"
+    /// The internal query with which booking-intake asks pricing for offers (``PricingTask``).
+    package static let tariffOffers = "tariff.offers"
+    /// The internal message with which booking-intake forwards `query.prices` to pricing (``PricingTask``).
+    package static let tariffSteps = "tariff.steps"
+    /// The internal message with which booking-intake forwards `query.tariff_preview` to pricing (``PricingTask``).
+    package static let tariffComparison = "tariff.comparison"
 }
 
 extension RoutingKey {

@@ -35,7 +35,7 @@ package struct ServiceQueue: Sendable {
         ServiceQueue(QueueName.lists, .query, "Queries for lists."),
         ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
         ServiceQueue(QueueName.records, .guarded, "Bookings that another system has confirmed."),
-        ServiceQueue(QueueName.changes, .guarded, "Changes to destinations and flights."),
+        ServiceQueue(QueueName.changes, .guarded, "Changes to destinations, flights and the tariff."),
         ServiceQueue(QueueName.intakeQueries, .query, "Queries that the database answers."),
         ServiceQueue(
             QueueName.aftersales, .guarded,
@@ -51,7 +51,7 @@ package struct ServiceQueue: Sendable {
             QueueName.database, .stream,
             "Records which database belongs to the installation. The stream has no bindings."),
         ServiceQueue(QueueName.accepted, .guarded, "Accepted bookings without a price."),
-        ServiceQueue(QueueName.quotes, .query, "Quotes."),
+        ServiceQueue(QueueName.quotes, .query, "Quotes, and the queries that apply the tariff."),
         ServiceQueue(QueueName.candies, .guarded, "Confirmed, backfilled and replayed bookings."),
         ServiceQueue(QueueName.settled, .guarded, "Counts of the bookings that have an outcome."),
         ServiceQueue(QueueName.figures, .guarded, "The outcomes and candies from which the statistics are computed."),

@@ -23,6 +23,8 @@ package struct BookingAccepted: Event {
     package let tax: Int
     /// The pet tax that applied when the request was accepted, in minor units; 0 without a pet.
     package let petTax: Int
+    /// The promotion's discount in minor units; nil without the promotion, and for the standard 10 %.
+    package var discount: Int?
     /// The ISO 4217 code of the amounts' currency.
     package var currency: String
 
@@ -46,11 +48,14 @@ package struct BookingAccepted: Event {
 
     /// The price that results from the amounts, the pet and the promotion.
     package var price: Price {
-        Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
+        FareAmounts(baseFare: baseFare, tax: tax, petTax: petTax, discount: discount)
+            .price(hasPet: hasPet, hasPromotion: hasPromotion)
     }
 
-    /// Whether the fare and the taxes are within ``Contract/amounts``.
-    package var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
+    /// Whether the amounts are within ``Contract/amounts``, and the discount does not exceed the fare.
+    package var isInRange: Bool {
+        [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) && (0...baseFare).contains(discount ?? 0)
+    }
 
     /// Decodes the event.
     package init(from decoder: any Decoder) throws {
@@ -66,6 +71,7 @@ package struct BookingAccepted: Event {
         baseFare = try members[.baseFare]
         tax = try members[.tax]
         petTax = try members[.petTax]
+        discount = try members[.discount]
         currency = try members[.currency]
     }
 
@@ -81,6 +87,7 @@ package struct BookingAccepted: Event {
         case baseFare = "base_fare"
         case tax
         case petTax = "pet_tax"
+        case discount
         case currency
     }
 }
@@ -89,7 +96,7 @@ package struct BookingAccepted: Event {
 public struct Price: Sendable, Equatable {
     /// The fare before discount and taxes.
     public let baseFare: Int
-    /// The promotion's discount, which is 10 % of the base fare, rounded half up; 0 without the promotion.
+    /// The promotion's discount; 0 without the promotion.
     public let discount: Int
     /// The tax on the seat, without the pet tax.
     public let tax: Int
@@ -107,15 +114,14 @@ public struct Price: Sendable, Equatable {
         total = baseFare - discount + tax + petTax
     }
 
-    /// Computes a price as the services do, with the promotion's discount and the pet tax where they apply. The amounts
-    /// are clamped to ``Contract/amounts``, so the total cannot overflow.
+    /// Computes a price with the pet tax and the standard promotion of 10 % where they apply. The amounts are clamped
+    /// to ``Contract/amounts``, so the total cannot overflow.
+    ///
+    /// A tariff can set another promotion. For the price that is charged, use a ``Quote`` or
+    /// ``HoldAnswer/Leg/price(hasPet:hasPromotion:)``.
     public static func of(baseFare: Int, tax: Int, petTax: Int, hasPet: Bool, hasPromotion: Bool) -> Price {
-        let baseFare = clamped(baseFare)
-        let tax = clamped(tax)
-        // This is a tenth, rounded half up, in integer arithmetic.
-        let discount = hasPromotion ? (baseFare + 5) / 10 : 0
-        let petTax = hasPet ? clamped(petTax) : 0
-        return Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
+        FareAmounts(baseFare: clamped(baseFare), tax: clamped(tax), petTax: clamped(petTax))
+            .price(hasPet: hasPet, hasPromotion: hasPromotion)
     }
 
     private static func clamped(_ amount: Int) -> Int {

@@ -1,0 +1,68 @@
+/// The section of ``RouteTable`` for the tariff.
+package struct TariffRoutes: Sendable {
+    package let tariffSet = TypedRoute(
+        .command, RoutingKey.tariffSet, TariffSet.read, to: QueueName.changes, from: [.operator],
+        documentation: .init(
+            title: "Tariff", summary: "Replace the rules by which seats are priced.",
+            details: """
+                A rule has a unique `name`, any conditions, and at least one effect. It matches a sale if all of its
+                conditions hold. A sale without a flight matches only rules whose conditions are `destination`,
+                `sold_from` or `sold_until`. A destination for tests matches only rules that name it.
+
+                1. Each amount is the flight's own, else that of the last matching rule that has it, else the
+                   destination's. `tax_percent` and `promotion` are those of the last matching rule that has them, else
+                   0 and 10.
+                2. The `percent` of all matching rules are added, and the sum is kept between −90 and 900. Unless it is
+                   0, the fare changes by it, and is rounded half up to a multiple of `round_to`.
+                3. `tax_percent` of that fare is added to the tax, and the promotion deducts `promotion` per cent of
+                   that fare. Both are rounded half up. No amount exceeds 10^15.
+
+                The reply has the new `revision`. It arrives when pricing has priced all flights, also if the command is
+                repeated; until then, a flight may have its former price. `message_id` works as in `destination.set`.
+                The command is refused in these cases:
+
+                - `invalid_request`: a rule is invalid, has an empty range, or names a place that is neither a
+                  destination nor a flight's origin; or the rules have more than 20 different values of `load_above`.
+                - `tariff_changed`: `replaces` is not the stored revision.
+                """))
+
+    package let queryTariff = TypedRoute(
+        .query, RoutingKey.queryTariff, TariffQuery.read, to: QueueName.intakeQueries, from: [.operator],
+        documentation: .init(
+            title: "Tariff query", summary: "Get the rules by which seats are priced.",
+            details: "An installation whose tariff has never been set has revision 0, and no rules."))
+
+    package let queryTariffRevision = TypedRoute(
+        .query, RoutingKey.queryTariffRevision, TariffRevisionQuery.read, to: QueueName.aftersalesQueries,
+        from: [.operator],
+        documentation: .init(
+            title: "Tariff revision query", summary: "Get a current or former tariff with its author.", isInternal: true
+        ))
+
+    package let queryTariffPreview = TypedRoute(
+        .query, RoutingKey.queryTariffPreview, TariffPreviewQuery.read, to: QueueName.searches, from: [.operator],
+        documentation: .init(
+            title: "Tariff preview query", summary: "Find out which prices a tariff would change.", isInternal: true))
+
+    package let queryPrices = TypedRoute(
+        .query, RoutingKey.queryPrices, PricesQuery.read, to: QueueName.searches, from: [.operator],
+        documentation: .init(
+            title: "Price step query", summary: "Get the price steps of stored or planned flights.", isInternal: true))
+
+    package let tariffOffers = TypedRoute(
+        .query, RoutingKey.tariffOffers, PricingTask.read, to: QueueName.quotes,
+        documentation: .init(
+            title: "Offers requested", summary: "From booking-intake to pricing: compute the offers of flights."))
+
+    package let tariffSteps = TypedRoute(
+        .query, RoutingKey.tariffSteps, PricingTask.read, to: QueueName.quotes,
+        documentation: .init(
+            title: "Price steps requested",
+            summary: "From booking-intake to pricing: `query.prices`, with the tariff and the destinations' amounts."))
+
+    package let tariffComparison = TypedRoute(
+        .query, RoutingKey.tariffComparison, PricingTask.read, to: QueueName.quotes,
+        documentation: .init(
+            title: "Tariffs to compare",
+            summary: "From booking-intake to pricing: `query.tariff_preview`, with the tariff and a page of flights."))
+}
