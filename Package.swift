@@ -178,7 +178,8 @@ let package = Package(
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 
         service(
-            "BookingIntake", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle], hasFiles: true),
+            "BookingIntake", ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloPostgres", lifecycle],
+            hasFiles: true),
         service("Pricing"),
         service("CandyAccounting"),
         service(
@@ -303,9 +304,10 @@ let editTests = [
         "BookingIntake",
         [
             "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
-            "CarameloClient", "CarameloHistory", "CarameloLanguages", "CarameloRandom", "CarameloSupport",
-            "CarameloTime", log,
+            "CarameloClient", "CarameloHistory", "CarameloLanguages", "CarameloPricing", "CarameloRandom",
+            "CarameloSupport", "CarameloTime", log,
         ], except: ["comments.json"]),
+    tests("Pricing", ["CarameloContract", "CarameloRandom"]),
     tests(
         "Notifier",
         [
@@ -350,7 +352,7 @@ func brokenServices() -> [Target] {
     let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]
     let intake = tool(
         "broken-intake", in: "Tests/Fakes/Broken/Intake",
-        runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle],
+        runtime + ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloPostgres", lifecycle],
         except: ["Service/Rows/Flights/SeatCounts.swift", "Service/Trips/TripChangeCommand.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
     return [intake, tool("broken-stats", in: "Tests/Fakes/Broken/Stats", runtime + ["CarameloRedis"])]

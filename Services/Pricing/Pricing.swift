@@ -2,13 +2,13 @@ import ArgumentParser
 import CarameloContract
 import CarameloRuntime
 
-/// The service that performs the second step of a booking: it calculates the price for each `booking.accepted`. It is
-/// stateless, because the message contains everything that the calculation needs.
+/// The service that decides prices. It applies the tariff to flights, and calculates the total of each
+/// `booking.accepted`. It is stateless, because each message contains everything that the calculation needs.
 @main
 struct Pricing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pricing",
-        abstract: "Calculates the prices of accepted bookings and quotes, including promotions and taxes.",
+        abstract: "Applies the tariff to flights, and calculates the totals of accepted bookings and quotes.",
         discussion: Settings.help(port: 8082),
         version: Contract.version)
 
@@ -19,7 +19,7 @@ struct Pricing: AsyncParsableCommand {
                 Subscription(
                     each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher,
                     handle: prices.price),
-                Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, prices.quote)]),
+                Subscription(QueueName.quotes, handlers: prices.queryHandlers),
                 Subscription(healthOf: .pricing, service),
             ])
         }
@@ -31,13 +31,26 @@ struct Pricing: AsyncParsableCommand {
 private struct Prices: Sendable {
     let currency: CurrencyMismatch
 
+    var queryHandlers: [Handler] {
+        [
+            Handler(\.quoteFared, quote),
+            Handler(\.tariffOffers) { $0.reply($0.message.offers) },
+            Handler(\.tariffSteps) {
+                .done(replies: Reply.to($0.delivery, $0.message.prices, asked: RoutingKey.queryPrices))
+            },
+            Handler(\.tariffComparison) {
+                .done(replies: Reply.to($0.delivery, $0.message.preview, asked: RoutingKey.queryTariffPreview))
+            },
+        ]
+    }
+
     func price(_ event: ReceivedEvent<BookingAccepted>) -> Disposition {
         let accepted = event.message
         currency.check(accepted.currency)
         return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: event.delivery)])
     }
 
-    func quote(_ query: Received<QuoteFared>) -> Disposition {
+    private func quote(_ query: Received<QuoteFared>) -> Disposition {
         currency.check(query.message.currency)
         return .done(replies: Reply.to(query.delivery, query.message.quote, asked: RoutingKey.queryQuote))
     }
