@@ -1,7 +1,9 @@
 import ArgumentParser
+import CarameloClient
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import CarameloTime
 import Glibc
 
 /// Accepts booking requests, confirms or rejects them, and owns PostgreSQL.
@@ -58,9 +60,10 @@ struct BookingIntake: AsyncParsableCommand {
             if let plan = maintenance.plan(handlers, admission) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
                 // An admission waits for these replies, so they must not wait for an admission.
-                health = try await HealthCheck(database: unchecked).read()
+                health = try await HealthCheck(database: unchecked, timeZone: clock.name).read()
                 health.locked = await database.lockedSubjects()
             }
+            let pricing = QueryClient("offers", of: service, timeout: OfferUpdater.timeout)
             return ServicePlan(
                 handlers.subscriptions + [health],
                 prepare: {
@@ -70,7 +73,8 @@ struct BookingIntake: AsyncParsableCommand {
                 probe: database.probe,
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
-                    return handlers.jobs(broker, databaseURL: url, settings: service.settings) + [admission.job]
+                    return handlers.jobs(broker, pricing: pricing, databaseURL: url, settings: service.settings)
+                        + [admission.job]
                 },
                 finish: { _ in await handlers.executor.finish() })
         }

@@ -18,12 +18,15 @@ struct Handlers: Sendable {
     private static let orderedCommands: [any OrderedCommand.Type] = [
         BookingCancelCommand.self, GroupCancelCommand.self, BookingChangeCommand.self, BookingCommentCommand.self,
         BookingResendCommand.self, TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
-        DestinationSetCommand.self, FlightScheduleCommand.self, FlightCancelCommand.self, CustomerForgetCommand.self,
+        DestinationSetCommand.self, FlightScheduleCommand.self, FlightCancelCommand.self, TariffSetCommand.self,
+        CustomerForgetCommand.self,
     ]
 
     /// - Parameter clock: defines the time zone in which queries interpret dates.
     init(outbox: Outbox, sale: SaleSettings, clock: LocalClock, retrySchedule: RetrySchedule, failoverTime: Duration) {
         self.outbox = outbox
+        var sale = sale
+        sale.timeZone = clock.name
         self.sale = sale
         self.clock = clock
         database = outbox.database
@@ -60,6 +63,7 @@ struct Handlers: Sendable {
         handlers += Holds(database: database, settings: sale).handlers
         handlers += FlightQueries(database: database).handlers
         handlers += DestinationQueries(database: database, clock: clock).handlers
+        handlers += TariffQueries(database: database, clock: clock).handlers
         handlers += CommentQueries(database: database, clock: clock).handlers
         return handlers + Ledger.handlers(database: database, clock: clock)
     }

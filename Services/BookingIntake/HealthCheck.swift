@@ -4,6 +4,8 @@ import CarameloPostgres
 /// Collects the state of the database and of the waiting work from the inbox and from several subjects.
 struct HealthCheck: Sendable {
     let database: Database
+    /// This replica's `REPORT_TIME_ZONE`.
+    let timeZone: String
 
     /// The reply to `query.health.booking-intake`, read in one round trip. Its time comes from the database's clock,
     /// like the times of bookings and commands.
@@ -22,6 +24,8 @@ struct HealthCheck: Sendable {
             let pending = connection.enqueue(PendingBookings.summary)
             let due = connection.enqueue(InboxStatus.oldestDueCommand)
             let refusals = connection.enqueue(RefusedEventRows.refusals)
+            let offers = connection.enqueue(OfferRows.summary)
+            let tariffZone = connection.enqueue(TariffRows.zoneInUse)
             let epochs = connection.enqueue(Incidents.query)
             let indexes = BackgroundIndex.all.map { (title: $0.title, validity: connection.enqueue($0.validity)) }
 
@@ -32,6 +36,8 @@ struct HealthCheck: Sendable {
             if let row = try connection.rows(of: due).first {
                 health.due = .init(count: nil, since: try row.time("since_ms"), oldest: try row.string("id"))
             }
+            let outdated = try connection.rows(of: offers)[0]
+            health.offers = .init(count: try outdated.int("offers"), since: try outdated.optionalTime("since_ms"))
             let refused = try connection.rows(of: refusals).map(ServiceHealth.Refusal.init)
             health.refusals = refused.isEmpty ? nil : refused
             let incidents = try Incidents(try connection.rows(of: epochs))
@@ -43,6 +49,9 @@ struct HealthCheck: Sendable {
                 if try connection.rows(of: index.validity).first?.bool("indisvalid") != true {
                     notes.append("the \(index.title) is not built yet")
                 }
+            }
+            if let zone = try connection.rows(of: tariffZone).first?.optionalString("time_zone"), zone != timeZone {
+                notes.append("the tariff still uses the time zone \(zone); set the tariff again to use \(timeZone)")
             }
             if let note = incidents.healthNote(at: health.at) { notes.append(note) }
             let note = notes.isEmpty ? nil : notes.joined(separator: "; ")

@@ -1,16 +1,21 @@
+import CarameloClient
 import CarameloConnections
 import CarameloContract
 import CarameloRuntime
 
 extension Handlers {
     /// The background jobs of booking-intake. Every replica runs all of them.
-    func jobs(_ broker: BrokerAccess, databaseURL: String, settings: Settings) -> [BackgroundJob] {
+    func jobs(_ broker: BrokerAccess, pricing: QueryClient, databaseURL: String, settings: Settings) -> [BackgroundJob]
+    {
         let sweeper = Sweeper(outbox: outbox, timeout: .seconds(settings.fastRetry ? 12 : 120))
         let checkpoints = CheckpointPublisher(database: database, interval: .seconds(settings.fastRetry ? 1 : 10))
         let monitor = InboxMonitor(inbox: inbox)
         let registry = ConsumerRegistry(inbox: inbox)
         let grades = GradeComparison(inbox: inbox)
         let foreignConsumers = ForeignConsumers(database: database)
+        let offers = OfferUpdater(database: database) {
+            try await pricing.ask(RoutingKey.tariffOffers, $0, as: OfferList.self).get()
+        }
         // There are two executors, so that one can use the database while the other waits for the broker.
         var second = executor
         second.takesSuspects = false
@@ -26,6 +31,12 @@ extension Handlers {
                 let age = Duration.seconds(2 * ServiceHealth.stallSeconds)
                 broker.health.reportStall(of: QueueName.aftersales, .service, await monitor.stall, age: age)
                 return .after(delay)
+            },
+            BackgroundJob("offers", retryDelay: OfferUpdater.interval, wokenBy: inbox.outdatedOffers) {
+                // A replica that cannot reach the broker leaves the offers and their replies to the others.
+                guard broker.canConclude else { return .after(OfferUpdater.interval) }
+                let hasMore = try await offers.runOnce { broker.send($0) }
+                return .after(hasMore ? .zero : OfferUpdater.interval)
             },
             BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.runOnce(broker) },
             BackgroundJob("grade comparison", retryDelay: .seconds(1)) {

@@ -80,7 +80,9 @@ extension Notification {
             if requested.departsAt != outcome.departsAt { notification.before.departsAt = requested.departsAt }
         }
         if outcome.status == .confirmed, let held = outcome.heldDepartsAt { notification.before.departsAt = held }
-        if outcome.reason == .priceChanged { notification.skipReason = "the shop reports a changed price" }
+        if outcome.reason == .priceChanged || outcome.reason == .noPromotion {
+            notification.skipReason = "the shop reports a changed price"
+        }
         return notification
     }
 

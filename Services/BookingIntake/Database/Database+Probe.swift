@@ -39,7 +39,7 @@ extension Database {
                 """
                 WITH b AS (DELETE FROM bookings WHERE false), c AS (DELETE FROM customers WHERE false),
                     a AS (DELETE FROM announcements WHERE false)
-                SELECT current_epoch() AS epoch, \(.currency) AS currency, \(.databaseID) AS id,
+                SELECT checked_epoch() AS epoch, \(.currency) AS currency, \(.databaseID) AS id,
                     (SELECT \(milliseconds: "max(at)") FROM heartbeat) AS heartbeat_ms,
                     EXISTS (SELECT FROM heartbeat WHERE at > \(ago: Self.maxWait)) AS has_committed
                 """)

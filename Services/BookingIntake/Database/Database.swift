@@ -8,7 +8,8 @@ import Logging
 ///
 /// All replicas take locks in the same order, so that they don't deadlock: inbox rows, a group, new request ids
 /// (sorted), stored bookings (by number), customers (by address), flights (by id), the holds of publishers (by name).
-/// The lock of a flight also protects its held seats.
+/// The lock of a flight also protects its held seats. After a flight or destination come `lock_offers`, the outdated
+/// offers (by subject), and the offers.
 struct Database: Sendable {
     let pool: PostgresPool
     /// The server and database name in the URL.
@@ -98,7 +99,7 @@ struct Database: Sendable {
         }
     }
 
-    /// Runs `body` on an admitted database. If `current_epoch()` fails because the database may have lost data, begins
+    /// Runs `body` on an admitted database. If `checked_epoch()` fails because the database may have lost data, begins
     /// a new epoch and runs `body` again.
     private func inEpoch<T>(_ body: () async throws -> T) async throws -> T {
         do {

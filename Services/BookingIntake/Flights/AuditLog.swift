@@ -21,9 +21,9 @@ enum AuditLog {
     static func add(
         _ subject: AuditSubject, from before: SaleTerms?, to after: SaleTerms, by author: String,
         on connection: isolated PostgresConnection
-    ) throws(PostgresError) {
+    ) {
         if before == after { return }
-        try connection.run(
+        connection.enqueue(
             """
             INSERT INTO changes (subject, by, before, after)
             VALUES (\(subject.key), \(author), \(before?.json)::jsonb, \(after.json)::jsonb)

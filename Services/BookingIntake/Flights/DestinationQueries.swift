@@ -35,8 +35,8 @@ struct DestinationQueries: Sendable {
         -> [Destination]
     {
         let isListed: PostgresStatement = includesTests ? "true" : Listing.isNotForTests("destination")
-        return try await DestinationRows.select(
-            where: "destination > \(name) AND \(isListed) ORDER BY destination LIMIT \(limit)", in: database)
+        let condition: PostgresStatement = "destination > \(name) AND \(isListed) ORDER BY destination LIMIT \(limit)"
+        return try await database.run(DestinationRows.select(where: condition)).map(Destination.init)
     }
 
     /// A page of destinations, by name.
@@ -44,32 +44,5 @@ struct DestinationQueries: Sendable {
         let found = try await destinations(after: name, limit: Listing.maxPageSize + 1, includesTests: includesTests)
         let page = Array(found.prefix(Page.count(of: found.prefix(Listing.maxPageSize))))
         return DestinationList(destinations: page, next: page.count < found.count ? page.last?.destination : nil)
-    }
-}
-
-/// Reads the table `destinations`.
-enum DestinationRows {
-    /// The registered destinations among `names`, by name.
-    static func find(_ names: [String], in database: Database) async throws -> [String: Destination] {
-        if names.isEmpty { return [:] }
-        let found = try await select(where: "destination = ANY(\(names)::text[])", in: database)
-        return Dictionary(found.map { ($0.destination, $0) }) { first, _ in first }
-    }
-
-    fileprivate static func select(where condition: PostgresStatement, in database: Database) async throws
-        -> [Destination]
-    {
-        let rows = try await database.run(
-            """
-            SELECT destination, base_fare, tax, pet_tax, time_zone, \(.currency) AS currency FROM destinations
-            WHERE \(condition)
-            """)
-        return try rows.map { row in
-            var destination = Destination(
-                destination: try row.string("destination"), baseFare: try row.int("base_fare"),
-                tax: try row.int("tax"), petTax: try row.int("pet_tax"), currency: try row.string("currency"))
-            destination.timeZone = try row.optionalString("time_zone")
-            return destination
-        }
     }
 }

@@ -16,6 +16,8 @@ struct DestinationSetCommand: OrderedCommand {
         [wholeEdit(of: subject.key, fields: message.givenFields.filter { $0 != "destination" && $0 != "revision" })]
     }
 
+    var awaitedOffers: AwaitedOffers? { .all }
+
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
@@ -39,7 +41,7 @@ struct DestinationSetCommand: OrderedCommand {
                 base_fare = excluded.base_fare, tax = excluded.tax, pet_tax = excluded.pet_tax,
                 time_zone = excluded.time_zone, revision = coalesce(excluded.revision, d.revision)
             """)
-        try AuditLog.add(.destination(name), from: before, to: after, by: received.author, on: connection)
+        AuditLog.add(.destination(name), from: before, to: after, by: received.author, on: connection)
         return .reply(.done)
     }
 }

@@ -74,6 +74,6 @@ struct FlightCancelCommand: OrderedCommand {
         before.destination = nil
         var after = SaleTerms()
         after.cancelled = true
-        try AuditLog.add(.flight(message.flightID), from: before, to: after, by: author, on: connection)
+        AuditLog.add(.flight(message.flightID), from: before, to: after, by: author, on: connection)
     }
 }

@@ -9,7 +9,7 @@ struct FlightQueries: Sendable {
         [
             Handler(batches: \.queryFlight) { batch in
                 let flights = try await FlightRows.find(batch.map(\.message.flightID), in: database)
-                return batch.map { $0.reply(ifFound: flights[$0.message.flightID]?.reply) }
+                return batch.map { $0.reply(ifFound: flights[$0.message.flightID]?.reply()) }
             },
             Handler(\.queryPassengers) { try await PassengerLists(database: database).handle($0) },
             Handler(\.queryChanges) { $0.reply(try await AuditLog.page($0.message, in: database)) },

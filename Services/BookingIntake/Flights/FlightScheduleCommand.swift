@@ -17,6 +17,8 @@ struct FlightScheduleCommand: OrderedCommand {
 
     var edits: [Edit] { [wholeEdit(of: subject, fields: message.changedFields)] }
 
+    var awaitedOffers: AwaitedOffers? { .flight(message.flightID) }
+
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
@@ -39,7 +41,7 @@ struct FlightScheduleCommand: OrderedCommand {
         if let refusal { return .reply(refusal) }
 
         try FlightChanges.schedule(message, as: terms, on: connection)
-        try AuditLog.add(
+        AuditLog.add(
             .flight(message.flightID), from: flight?.stored.terms, to: terms, by: received.author, on: connection)
         var result = CommandResult(.done)
         guard let old = flight?.stored, old.departsAt != terms.departsAt || old.arrivesAt != terms.arrivesAt else {

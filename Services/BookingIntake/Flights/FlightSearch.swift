@@ -31,7 +31,8 @@ struct FlightSearch: Sendable {
         let respelled = try await PlaceNames(database: database).respelled(empty.map { queries[$0] })
         let repeated = zip(empty, respelled).filter { queries[$0] != $1 }
         for (search, rows) in zip(repeated, try await rows(for: repeated.map(\.1))) { found[search.0] = rows }
-        return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows)) }
+        return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows, for: query.message))
+        }
     }
 
     private func rows(for queries: [FlightsQuery]) async throws -> [[PostgresRow]] {
@@ -89,13 +90,16 @@ struct FlightSearch: Sendable {
             filter = """
                 \(filter) AND f.departs_at > now() AND f.cancelled_at IS NULL AND (f.sale_ends_at <= now()) IS NOT TRUE
                     AND f.seats - f.seats_taken - \(SeatedFlight.heldSeats) >= r.seats
+                    AND \(SeatedFlight.presentSteps) IS DISTINCT FROM ''
                 """
         }
         return filter
     }
 
-    private static func page(of rows: [PostgresRow]) throws -> [UInt8] {
-        Page.encode(try rows.prefix(Listing.maxPageSize).map { try SeatedFlight($0).reply }) { page in
+    private static func page(of rows: [PostgresRow], for query: FlightsQuery) throws -> [UInt8] {
+        let party = max(1, query.seats ?? 1)
+        let flights = try rows.prefix(Listing.maxPageSize).map { try SeatedFlight($0).reply(forSeats: party) }
+        return Page.encode(flights) { page in
             FlightList(
                 flights: page, next: page.count < rows.count ? page.last.map { FlightCursor(after: $0).text } : nil)
         }

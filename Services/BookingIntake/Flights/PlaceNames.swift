@@ -5,6 +5,18 @@ import CarameloPostgres
 struct PlaceNames: Sendable {
     let database: Database
 
+    /// Selects each `name` that occurs in a column of `flights`. The recursion reads one index entry for each place,
+    /// instead of all flights.
+    static func all(in column: PostgresStatement) -> PostgresStatement {
+        """
+        WITH RECURSIVE places AS (
+            SELECT min(\(column)) AS name FROM flights
+            UNION ALL SELECT (SELECT min(\(column)) FROM flights WHERE \(column) > name) FROM places
+            WHERE name IS NOT NULL)
+        SELECT name FROM places WHERE name IS NOT NULL
+        """
+    }
+
     /// Returns the searches with the stored spellings. A name is kept if a place has exactly that name, and if no place
     /// or several places match it.
     func respelled(_ queries: [FlightsQuery]) async throws -> [FlightsQuery] {
@@ -28,16 +40,7 @@ struct PlaceNames: Sendable {
             """
         ).map { try $0.string("name") }
         if unknown.isEmpty { return [:] }
-        // The recursion reads one index entry for each place, instead of all flights.
-        let stored = try await database.run(
-            """
-            WITH RECURSIVE places AS (
-                SELECT min(\(column)) AS name FROM flights
-                UNION ALL SELECT (SELECT min(\(column)) FROM flights WHERE \(column) > name) FROM places
-                WHERE name IS NOT NULL)
-            SELECT name FROM places WHERE name IS NOT NULL
-            """
-        ).map { try $0.string("name") }
+        let stored = try await database.run(Self.all(in: column)).map { try $0.string("name") }
         let places = Dictionary(grouping: stored, by: Text.withoutCaseAndAccents)
         return unknown.reduce(into: [:]) { spellings, name in
             if let matches = places[Text.withoutCaseAndAccents(name)], matches.count == 1 {

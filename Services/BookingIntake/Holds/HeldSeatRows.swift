@@ -15,7 +15,7 @@ enum HeldSeatRows {
         if keys.isEmpty { return { _ in [:] } }
         let lookup = connection.enqueue(
             """
-            SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax, h.departs_ms,
+            SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax, h.discount, h.departs_ms,
                 \(milliseconds: "h.expires_at") AS expires_ms
             FROM \(input(keys).allRows), LATERAL (SELECT * FROM held_seats h WHERE \(isNamed) LIMIT 1) h
             """)
@@ -26,8 +26,8 @@ enum HeldSeatRows {
                 // Expiry is checked against the time at which the flight's held seats were counted, so that both agree.
                 guard let now = flights[key.flight.text]?.heldAt, try row.time("expires_ms") > now else { continue }
                 holds[key] = HeldSeats(
-                    fare: try FareAmounts(row), departsAt: try row.optionalTime("departs_ms"),
-                    seats: try row.int("seats"))
+                    fare: try FareAmounts(row, discount: row.optionalInt("discount")),
+                    departsAt: try row.optionalTime("departs_ms"), seats: try row.int("seats"))
             }
             return holds
         }

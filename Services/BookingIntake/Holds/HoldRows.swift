@@ -64,7 +64,7 @@ enum HoldRows {
     {
         let rows = try connection.run(
             """
-            SELECT name, seats_held_by(name, statement_timestamp()) AS seats,
+            SELECT name, seats_held_by_publisher(name, statement_timestamp()) AS seats,
                 \(milliseconds: "statement_timestamp()") AS now_ms
             FROM unnest(\(publishers)::text[]) AS name
             """)
@@ -89,6 +89,7 @@ enum HoldRows {
             InputColumn("base_fare", "bigint", .ints(legs.map(\.leg.baseFare))),
             InputColumn("tax", "bigint", .ints(legs.map(\.leg.tax))),
             InputColumn("pet_tax", "bigint", .ints(legs.map(\.leg.petTax))),
+            InputColumn("discount", "bigint", .ints(legs.map(\.leg.fare.specialDiscount))),
             InputColumn("expires_ms", "bigint", .times(legs.map { $0.hold.granted?.expiresAt })),
         ]
         let replyRows = (HoldKey.input(holds.map(\.key)) + replies).allRows
@@ -100,8 +101,8 @@ enum HoldRows {
                 FROM \(replyRows)
             ), held AS (
                 INSERT INTO held_seats (
-                    publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax, expires_at)
-                SELECT publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax,
+                    publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax, discount, expires_at)
+                SELECT publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax, discount,
                     to_timestamp(expires_ms / 1000.0)
                 FROM \(seatRows) RETURNING flight_id, expires_at)
             UPDATE flights SET held_until = greatest(held_until, (SELECT max(expires_at) FROM held))

@@ -25,6 +25,8 @@ final class CommandInbox: MessageStore {
     let capacity = InboxCapacity()
     /// Is signalled when commands have begun to wait.
     let waiting = Signal()
+    /// Is signalled when a command has outdated offers.
+    let outdatedOffers = Signal()
     let precedence = Precedence()
     private let isDrainRequested = Locked(false)
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)

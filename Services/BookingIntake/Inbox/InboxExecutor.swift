@@ -85,6 +85,7 @@ struct InboxExecutor: Sendable {
             case .done(let new):
                 result = new
                 count(new, of: entry.delivery)
+                if new.awaitsOffers { inbox.outdatedOffers.wake() }
             case .waits(let wait):
                 if case .predecessor(let number) = wait {
                     awaited.insert(number)

@@ -107,7 +107,12 @@ struct InboxTransaction: Sendable {
     ) throws(PostgresError) -> Execution {
         if let fallback { return fallback(claimed.entry) }
         switch claimed.command {
-        case .valid(let command): return try command.execute(in: &work, on: connection)
+        case .valid(let command):
+            let execution = try command.execute(in: &work, on: connection)
+            guard let offers = command.awaitedOffers, var result = execution.result, let reply = result.reply, reply.ok
+            else { return execution }
+            result.awaitsOffers = try OfferReplies.store(reply, to: command.delivery, until: offers, on: connection)
+            return .done(result)
         case .unknown: return .waits(.newerReplica)
         case .refused: return .done(CommandResult())
         case .poison:

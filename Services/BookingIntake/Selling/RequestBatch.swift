@@ -59,7 +59,9 @@ struct RequestBatch: Sendable {
     /// inserted in the order of its request ids.
     mutating func sellSeats(logger: Logger, on connection: isolated PostgresConnection) throws(PostgresError) {
         let arrivals = entries.filter { kind(of: $0) == .new }.compactMap { bookings[$0.message.requestID] }
-        let parties = arrivals.filter { $0.flightID != nil || $0.promisedTotal != nil }.map { [$0] }
+        let parties = arrivals.filter {
+            $0.flightID != nil || $0.promisedTotal != nil || $0.request.destinationOffer != nil
+        }.map { [$0] }
         for booking in try SeatSale.sell(parties, logger: logger, on: connection) {
             bookings[booking.requestID] = booking
         }

@@ -11,14 +11,14 @@ enum SeatSale {
     static func sell(_ parties: [[StoredBooking]], logger: Logger, on connection: isolated PostgresConnection)
         throws(PostgresError) -> [StoredBooking]
     {
-        let requests = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
+        let requests = parties.map { $0.map { Sale.Request($0) } }
         let pending = requests.joined().filter { $0.booking.status == .pending }
         let seats = SeatCounts.lock(flights: pending.compactMap(\.booking.flightID), on: connection)
         var sale = try begin(to: Array(requests.joined()), of: seats, logger: logger, on: connection)
         for party in requests { sale.decide(party) }
         SeatCounts.store(sale.seats, on: connection)
         let repriced = parties.joined().compactMap { booking in
-            sale.prices[booking.number].map { booking.repriced($0.price) }
+            sale.prices[booking.number].map { booking.repriced($0) }
         }
         return try storeExceptSeats(sale, on: connection) + repriced
     }
@@ -54,24 +54,34 @@ enum SeatSale {
 
     /// Stores the prices that differ from the destination's price or come from a hold.
     /// - Parameter prices: keyed by booking number.
-    private static func reprice(
-        _ prices: [Int: (price: Price, hold: HeldSeats?)], on connection: isolated PostgresConnection
-    ) {
+    private static func reprice(_ prices: [Int: Sale.ChosenPrice], on connection: isolated PostgresConnection) {
         if prices.isEmpty { return }
+        // A special discount is promised too, because pricing 2.0 ignores it.
+        let promised = prices.map { $1.hold == nil && $1.specialDiscount == nil ? nil : $1.price.total }
         let input = [
             InputColumn("number", "bigint", .ints(prices.map(\.key))),
             InputColumn("base_fare", "bigint", .ints(prices.map(\.value.price.baseFare))),
             InputColumn("tax", "bigint", .ints(prices.map(\.value.price.tax))),
             InputColumn("pet_tax", "bigint", .ints(prices.map(\.value.price.petTax))),
             InputColumn("held_departure_ms", "bigint", .times(prices.map(\.value.hold?.departsAt))),
-            InputColumn("held_total", "bigint", .ints(prices.map { $1.hold == nil ? nil : $1.price.total })),
+            InputColumn("discount", "bigint", .ints(prices.map(\.value.specialDiscount))),
+            InputColumn("promised_total", "bigint", .ints(promised)),
         ]
         connection.enqueue(
             """
-            UPDATE bookings b SET base_fare = r.base_fare, tax = r.tax, pet_tax = r.pet_tax,
-                held_departure_ms = r.held_departure_ms, promised_total = coalesce(r.held_total, b.promised_total)
+            UPDATE bookings b SET base_fare = r.base_fare, tax = r.tax, pet_tax = r.pet_tax, discount = r.discount,
+                held_departure_ms = r.held_departure_ms, promised_total = coalesce(r.promised_total, b.promised_total)
             FROM \(input.allRows)
             WHERE b.number = r.number AND b.number = ANY(\(prices.map(\.key))::bigint[])
             """)
+    }
+}
+
+extension Sale.Request {
+    /// - Parameter new: a booking that was just inserted.
+    init(_ new: StoredBooking, holder: String? = nil) {
+        self.init(
+            booking: new.booking, holdID: new.request.holdID, holder: holder,
+            destinationOffer: new.request.destinationOffer)
     }
 }

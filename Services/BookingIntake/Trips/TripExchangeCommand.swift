@@ -38,8 +38,7 @@ struct TripExchangeCommand: OrderedCommand {
             return .reply(Self.reused)
         }
 
-        let holder = received.sender
-        let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
+        let party = inserted.map { Sale.Request($0, holder: received.sender) }
         let seats = work.state.seats
         var sale = try SeatSale.begin(to: party, of: { seats }, logger: work.logger, on: connection)
         let isBooked = sale.decide(party, replacing: replaced, keepingFares: message.keepsFare)

@@ -18,7 +18,7 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     /// The message of the server or the client library. For SQLSTATE class 22 (data exception), it may quote a value.
     package let message: String
 
-    init(_ code: Code, _ message: String) {
+    package init(_ code: Code, _ message: String) {
         self.code = code
         self.message = message
     }

@@ -46,6 +46,9 @@ package struct BrokerAccess: BackgroundBroker {
         for message in messages { await message.afterConfirm?() }
     }
 
+    /// Queues replies for sending. Like all replies, they are best effort.
+    package func send(_ replies: [Reply]) { replier.send(replies) }
+
     /// Publishes events without retrying. A new connection is used, so that a listener's queue cannot delay other
     /// messages.
     /// - Returns: for each event, whether all of its queues have accepted it.

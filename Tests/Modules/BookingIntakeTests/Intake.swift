@@ -124,7 +124,9 @@ struct Intake: Sendable {
         try await ask(RoutingKey.queryFlight, #"{"flight_id": "\#(flight)"}"#, as: Flight.self).seatsTaken
     }
 
-    func health() async throws -> ServiceHealth { try await HealthCheck(database: database).read(timeout: .hang) }
+    func health() async throws -> ServiceHealth {
+        try await HealthCheck(database: database, timeZone: "America/Bogota").read(timeout: .hang)
+    }
 
     func buildIndexes() async { await database.buildIndexes(url: url, files: TLSFiles()) }
 

@@ -46,9 +46,13 @@ struct PersonalDataTests {
         "lineage": "history path",
         "logins": "name",
         "mails": "id reason mail",
+        "offer_askers": "subject reply_to correlation_id type reply",
+        "offers": "subject periods",
+        "outdated_offers": "subject",
         "refused_events": "exchange routing_key event_id properties",
         "refused_keys": "exchange routing_key",
         "repeatable_commands": "field request_id",
+        "tariffs": "by time_zone tariff",
         "unannounced": "event_id",
     ]
 

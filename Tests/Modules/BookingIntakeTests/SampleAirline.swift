@@ -51,6 +51,7 @@ struct SampleAirline {
             case "trip.exchange": #""requests": [{\#(passenger("new\(n)", n)), "replaces": "b\#(n)"}]"#
             case "destination.set": #""destination": "Cali", "tax": \#(n)"#
             case "flight.schedule": #""flight_id": "F0", "seats": 1\#(n)"#
+            case "tariff.set": #""rules": [], "round_to": \#(n)"#
             case "flight.cancel": #""flight_id": "F\#(n)""#
             case "customer.forget": #""email": "p\#(n)@example.com", "force": true"#
             case "seats.hold": #""hold_id": "new\#(n)", "flights": [{"flight_id": "F0", "seats": \#(n)}]"#
@@ -87,7 +88,8 @@ struct SampleAirline {
             SELECT coalesce(string_agg(line, E'\\n' ORDER BY line), '') AS state FROM (
                 SELECT b::text FROM bookings b WHERE status <> 'rejected' UNION ALL SELECT f::text FROM flights f
                 UNION ALL SELECT d::text FROM destinations d UNION ALL SELECT h::text FROM held_seats h
-                UNION ALL SELECT c::text FROM comments c) AS lines(line)
+                UNION ALL SELECT c::text FROM comments c
+                UNION ALL (SELECT (tariff::jsonb - 'revision')::text FROM tariffs ORDER BY revision DESC LIMIT 1)) AS lines(line)
             """)
         return State(rows: try rows[0].string("state"), mails: mails)
     }

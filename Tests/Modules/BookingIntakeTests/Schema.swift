@@ -63,7 +63,11 @@ struct Schema {
         for table in tables {
             let changed = rules[table, default: []].symmetricDifference(before.rules[table, default: []])
             // No release inserts into a table of one row, so none can violate its key.
-            problems += changed.filter { !$0.hasSuffix("(is_only_row)") }.map { "\(table): \($0)" }
+            // The triggers that outdate offers write only to tables that earlier releases do not know.
+            let harmful = changed.filter {
+                !$0.hasSuffix("(is_only_row)") && !$0.hasPrefix("CREATE TRIGGER outdate_offer")
+            }
+            problems += harmful.map { "\(table): \($0)" }
         }
         return problems.sorted()
     }

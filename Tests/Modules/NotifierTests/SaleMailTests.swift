@@ -36,7 +36,7 @@ struct SaleMailTests {
         closed.reason = "sale_closed"
         repriced.reason = "price_changed"
         let mails = try await mails(for: delivery(repriced), delivery(closed))
-        #expect(mails.map { $0.parts[0].text.contains("ya no está a la venta") } == [true])
+        #expect(mails.map { $0.parts[0].text.contains("no está a la venta") } == [true])
     }
 
     @Test("are not sent for a change of only the phone number and the language")

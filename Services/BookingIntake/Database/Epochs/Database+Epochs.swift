@@ -9,11 +9,11 @@ import Logging
 
 extension PostgresStatement {
     /// The epoch of a new event. It is computed once for a statement.
-    static let epoch: PostgresStatement = "(SELECT current_epoch())"
+    static let epoch: PostgresStatement = "(SELECT checked_epoch())"
 }
 
 extension PostgresError {
-    /// Whether `current_epoch()` has refused the statement.
+    /// Whether `checked_epoch()` has refused the statement.
     var needsEpoch: Bool { code == .server(sqlState: "CA001") }
 }
 

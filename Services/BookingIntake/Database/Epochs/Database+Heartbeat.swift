@@ -25,7 +25,7 @@ extension Database {
             """
             WITH written AS (UPDATE heartbeat SET beat = beat + 1, at = now()
                 WHERE at NOT BETWEEN now() - interval '0.5 s' AND now() + interval '0.5 s' RETURNING beat)
-            SELECT current_epoch() AS guard, (SELECT coalesce(max(epoch), 0) FROM epochs) AS epoch,
+            SELECT checked_epoch() AS guard, (SELECT coalesce(max(epoch), 0) FROM epochs) AS epoch,
                 coalesce((SELECT beat FROM written), (SELECT beat FROM heartbeat)) AS beat
             """)[0]
         return (try row.int("epoch"), try row.int("beat"))

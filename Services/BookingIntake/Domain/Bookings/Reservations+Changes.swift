@@ -28,21 +28,25 @@ extension Reservations {
             throw .refused(.revisionReused)
         }
         var changes: [Change] = []
+        var party = command.flightID.map { id in bookings.count { !$0.booking.isOnFlight(id) } } ?? 0
         for (booking, var earlier) in bookings {
             earlier.superseded.formUnion(outdated)
-            if let change = try change(booking, as: command, after: earlier, by: publisher, move: move) {
+            if let change = try change(booking, as: command, after: earlier, by: publisher, move: move, party: party) {
                 changes.append(change)
+                if change.before.flightID != nil { party -= 1 }
             }
         }
         return changes
     }
 
     /// Decides a change of the passenger's details or of the flight, and moves the seat if the flight changes.
-    /// - Parameter move: the action that the booking's state must allow for a change of the flight.
+    /// - Parameters:
+    ///   - move: the action that the booking's state must allow for a change of the flight.
+    ///   - party: the number of seats that the command still needs on the new flight, including this booking's.
     /// - Returns: nil if later commands have already set all fields of the command.
     mutating func change(
         _ booking: Booking, as command: BookingChange, after earlier: EarlierEdits, by publisher: String?,
-        move: BookingState.Action = .changeFlight
+        move: BookingState.Action = .changeFlight, party: Int = 1
     ) throws(DecisionError) -> Change? {
         var change = Change(booking: booking, revisions: earlier.revisions)
         for field in PassengerField.all {
@@ -64,23 +68,27 @@ extension Reservations {
             throw .refused(.invalid([.unusableAddress]))
         }
         if change.before.flightID != nil, let flightID = change.values.flightID {
-            try moveSeat(of: booking, to: flightID, isByAirline: publisher == nil)
+            try moveSeat(of: booking, to: flightID, party: party, isByAirline: publisher == nil)
             let former = seats[booking.flightID]?.departsAt
             if seats[flightID]?.departsAt != former { change.before.departsAt = former }
         }
         return change
     }
 
-    private mutating func moveSeat(of booking: Booking, to flightID: String, isByAirline: Bool) throws(DecisionError) {
+    private mutating func moveSeat(of booking: Booking, to flightID: String, party: Int, isByAirline: Bool)
+        throws(DecisionError)
+    {
         if booking.isRecord { throw .refused(.failed(.notConfirmed, "a booking of another system has no flight")) }
-        let (current, new) = (seats[booking.flightID]?.stored, seats[flightID])
-        let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)
+        let (current, new) = (seats[booking.flightID], seats[flightID])
+        let demand = SeatDemand(
+            destination: booking.destination, origin: current?.stored.origin, isByAirline: isByAirline)
         if let refusal = demand.refusal(by: new) { throw .refused(.failed(refusal, about: flightID)) }
         // A change keeps the original price. Without this check, a publisher could book a cheap flight and then move
         // the booking to an expensive flight.
-        if !isByAirline, let new, let paid = booking.fare {
-            let eitherHasOwnFare = new.stored.hasOwnFare || current?.hasOwnFare == true
-            if eitherHasOwnFare, new.fare.price().total > paid.price().total {
+        if !isByAirline, let new, let paid = booking.fare, let offered = new.step(forSeats: party)?.fare {
+            let hasPet = booking.hasPet == true
+            let costsMore = offered.price(hasPet: hasPet).total > paid.price(hasPet: hasPet).total
+            if costsMore, new.hasOwnAmounts || current?.hasOwnAmounts == true {
                 throw .refused(.failed(.priceChanged, about: flightID))
             }
         }

@@ -19,7 +19,7 @@ struct SeatDemand {
         if let destination, destination != flight.stored.destination { return .wrongDestination }
         if let origin, let actual = flight.stored.origin, origin != actual { return .wrongOrigin }
         if flight.hasDeparted { return .flightDeparted }
-        if flight.isSaleClosed, !isHeld, !isByAirline { return .saleClosed }
+        if flight.isSaleClosed || flight.isUnpriced, !isHeld, !isByAirline { return .saleClosed }
         // A held seat is checked too. If the database's clock is set back, an expired hold becomes valid again,
         // although its seats may have been sold.
         let available = isHeld ? flight.stored.seats - flight.taken : flight.free

@@ -4,6 +4,7 @@ enum Subject: Hashable, Sendable {
     case group(String)
     case destination(String)
     case flight(String)
+    case tariff
     /// The subject that all `customer.forget` commands share.
     case erasures
     /// The seats of a flight that `flight.cancel` cancels, or to which it moves passengers.
@@ -20,6 +21,7 @@ enum Subject: Hashable, Sendable {
         case .group(let id): "group " + id
         case .destination(let name): "destination " + name
         case .flight(let id): "flight " + id
+        case .tariff: "all tariff.set"
         case .erasures: "all customer.forget"
         case .seats(let flight): "seats " + flight
         case .passengers(let flight): "passengers " + flight

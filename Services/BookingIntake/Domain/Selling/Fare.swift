@@ -1,14 +1,24 @@
 import CarameloContract
 
-extension FareAmounts {
-    /// The amounts at which a seat is offered and sold. A held fare takes precedence. Otherwise the flight's own
-    /// amounts, where set, override the destination's amounts.
-    static func chosen(destination: FareAmounts, flight: Flight?, held: FareAmounts?) -> FareAmounts {
-        held
-            ?? FareAmounts(
-                baseFare: flight?.baseFare ?? destination.baseFare, tax: flight?.tax ?? destination.tax,
-                petTax: flight?.petTax ?? destination.petTax)
+extension PriceStep {
+    /// The amounts without an offer: a flight's own amounts, where set, and otherwise the destination's.
+    init(baseFare: Int? = nil, tax: Int? = nil, petTax: Int? = nil, else destination: FareAmounts) {
+        self.init(
+            baseFare: baseFare ?? destination.baseFare, tax: tax ?? destination.tax,
+            petTax: petTax ?? destination.petTax)
     }
+
+    /// The amounts of a sale without a flight; nil if the destination has no price yet.
+    /// - Parameter offer: the present steps of the destination's offer, if it has one.
+    static func withoutFlight(offer: [PriceStep]?, destination: FareAmounts) -> PriceStep? {
+        offer == nil ? PriceStep(else: destination) : offer?.first
+    }
+
+    var offersPromotion: Bool { promotion.hundredths > 0 }
+}
+
+extension Destination {
+    var fare: FareAmounts { FareAmounts(baseFare: baseFare, tax: tax, petTax: petTax) }
 }
 
 extension Booking {
@@ -17,10 +27,14 @@ extension Booking {
     }
 
     /// The amounts of a replacement with `keep_fare`. The pet tax is the current one, except for a pet whose seat the
-    /// airline has cancelled.
-    func keptFare(insteadOf offer: FareAmounts) -> FareAmounts? {
-        if hasLostSeat, hasPet == true { return fare }
-        return fare.map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: offer.petTax) }
+    /// airline has cancelled. The booking's promotion keeps its amount, and a new promotion has the current percentage.
+    func keptFare(insteadOf step: PriceStep) -> FareAmounts? {
+        fare.map { kept in
+            FareAmounts(
+                baseFare: kept.baseFare, tax: kept.tax,
+                petTax: hasLostSeat && hasPet == true ? kept.petTax : step.petTax,
+                discount: hasPromotion == true ? kept.discount : step.promotion.of(kept.baseFare))
+        }
     }
 
     /// Whether the customer has agreed to a price: exactly the request's `expected_total`, and otherwise at most the

@@ -19,8 +19,7 @@ struct Hold {
     /// The amounts at which the hold was granted for a flight; nil if it was refused, or is for other flights.
     func fare(on flight: StoredKey) -> FareAmounts? {
         guard case .answered(let granted) = reply else { return nil }
-        return granted.flights.first { StoredKey($0.flightID) == flight }
-            .map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: $0.petTax) }
+        return granted.flights.first { StoredKey($0.flightID) == flight }?.fare
     }
 }
 

@@ -40,10 +40,10 @@ struct HoldBatch {
             if let refusal = SeatDemand(seats: leg.seats).refusal(by: flight) {
                 return .failed(.failed(refusal, about: leg.flightID))
             }
-            if let flight {
+            if let flight, let step = flight.step(forSeats: leg.seats) {
                 var held = HoldAnswer.Leg(
                     flightID: leg.flightID, seats: leg.seats, destination: flight.stored.destination,
-                    departsAt: flight.departsAt, fare: flight.fare)
+                    departsAt: flight.departsAt, fare: step.fare)
                 held.originTimeZone = flight.stored.originTimeZone
                 held.destinationTimeZone = flight.stored.destinationTimeZone
                 granted.append(held)

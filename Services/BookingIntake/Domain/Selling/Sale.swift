@@ -1,27 +1,5 @@
 import CarameloContract
 
-/// The values that are stored when a booking is rejected.
-struct Rejection {
-    let reason: BookingOutcome.Reason?
-    var problems: [Problem] = []
-    /// The actual price, if it is not the agreed price.
-    var currentTotal: Int?
-    /// Whether the passenger gets no mail about the rejection.
-    var isUnmailed = false
-}
-
-extension Rejection {
-    /// Without a hold or an `expected_total`, nothing says which price the customer has accepted.
-    fileprivate static let unknownHold = Rejection(
-        reason: .invalidRequest,
-        problems: [
-            Problem(
-                field: "hold_id",
-                problem: "names no hold of this publisher on this flight, so the request needs an expected_total",
-                code: .notAllowed)
-        ])
-}
-
 /// Assigns seats and fares to new bookings in memory, and rejects the bookings that cannot be sold.
 struct Sale {
     /// A booking that was just inserted. Its fare is still the destination's fare, and its promised total is the
@@ -31,8 +9,12 @@ struct Sale {
         var holdID: String?
         /// The publisher that owns the hold; nil for the booking's own publisher.
         var holder: String?
+        /// For a request without a flight, the present steps of its destination's offer, if there is one.
+        var destinationOffer: [PriceStep]?
         /// The replaced booking, if the request keeps its amounts.
         var keepsFareOf: Booking?
+        /// Whether the request replaces a booking that had the promotion.
+        var replacesPromotion = false
 
         var hold: HeldSeats.Key? {
             guard let holdID, let publisher = holder ?? booking.publisher, let flight = booking.flightID else {
@@ -40,6 +22,14 @@ struct Sale {
             }
             return HeldSeats.Key(hold: HoldKey(publisher: publisher, id: holdID), flight: StoredKey(flight))
         }
+    }
+
+    /// A price that is held, or differs from the destination's price.
+    struct ChosenPrice {
+        let price: Price
+        let hold: HeldSeats?
+        /// See ``FareAmounts/specialDiscount``.
+        let specialDiscount: Int?
     }
 
     var seats: SeatInventory
@@ -53,8 +43,8 @@ struct Sale {
     private(set) var holdUses: [Int: HeldSeats.Key] = [:]
     /// The rejected requests, by booking number.
     private(set) var rejections: [Int: Rejection] = [:]
-    /// The prices that are held or differ from the destination's price, by booking number.
-    private(set) var prices: [Int: (price: Price, hold: HeldSeats?)] = [:]
+    /// The prices to store, by booking number.
+    private(set) var prices: [Int: ChosenPrice] = [:]
 
     /// Books a party as a whole or not at all.
     /// - Parameter party: the members of a group, or a single request.
@@ -62,8 +52,9 @@ struct Sale {
     @discardableResult
     mutating func decide(_ party: [Request]) -> Bool {
         var seated: [Request] = []
-        for request in party where request.booking.status == .pending {
-            if let rejection = takeSeat(for: request) {
+        let pending = party.filter { $0.booking.status == .pending }
+        for (request, step) in zip(pending, steps(of: pending)) {
+            if let rejection = takeSeat(for: request, at: step) {
                 rejections[request.booking.number] = rejection
             } else {
                 seated.append(request)
@@ -82,7 +73,7 @@ struct Sale {
         // A mail about these rejections would only confuse: the shop shows the new price to the customer, and a
         // passenger who has used the hold has a booking.
         let reasons = party.map { rejections[$0.booking.number]?.reason }
-        if reasons.contains(.priceChanged) || reasons.contains(.holdUsed) { omitMails(to: party) }
+        if [.priceChanged, .noPromotion, .holdUsed].contains(where: reasons.contains) { omitMails(to: party) }
         return false
     }
 
@@ -91,7 +82,10 @@ struct Sale {
     /// - Returns: whether the party is booked.
     mutating func decide(_ party: [Request], replacing replaced: [Booking], keepingFares: Bool = false) -> Bool {
         var party = party
-        for (index, booking) in zip(party.indices, replaced) where keepingFares { party[index].keepsFareOf = booking }
+        for (index, booking) in zip(party.indices, replaced) {
+            if keepingFares { party[index].keepsFareOf = booking }
+            party[index].replacesPromotion = booking.hasPromotion == true
+        }
         let seated = replaced.filter { !$0.hasLostSeat }
         for booking in seated { seats.freeSeat(on: booking.flightID) }
         if decide(party) { return true }
@@ -106,9 +100,29 @@ struct Sale {
         }
     }
 
+    /// The amounts that are on sale for each request of a party; nil where there is no price. All seats on a flight cost
+    /// what the last of them costs. A seat from a valid hold is already part of the load.
+    private func steps(of party: [Request]) -> [PriceStep?] {
+        var newSeats: [StoredKey: Int] = [:]
+        var heldSeats: [HeldSeats.Key: Int] = [:]
+        for request in party {
+            if let key = request.hold, heldSeats[key, default: 0] < holds[key]?.remaining ?? 0 {
+                heldSeats[key, default: 0] += 1
+            } else if let flight = request.booking.flightID {
+                newSeats[StoredKey(flight), default: 0] += 1
+            }
+        }
+        return party.map { request in
+            guard let flight = request.booking.flightID else {
+                return request.booking.fare.flatMap { .withoutFlight(offer: request.destinationOffer, destination: $0) }
+            }
+            return seats[flight]?.step(forSeats: newSeats[StoredKey(flight)] ?? 0)
+        }
+    }
+
     /// Takes a seat for the request, and determines its price.
     /// - Returns: the rejection, or nil on success.
-    private mutating func takeSeat(for request: Request) -> Rejection? {
+    private mutating func takeSeat(for request: Request, at step: PriceStep?) -> Rejection? {
         let booking = request.booking
         guard let destinationFare = booking.fare else { return Rejection(reason: .unknownDestination) }
         let flight = seats[booking.flightID]
@@ -125,8 +139,14 @@ struct Sale {
         if booking.flightID != nil, !keepsSeat, let refusal = demand.refusal(by: flight) {
             return Rejection(reason: .init(refusal))
         }
-        let offer = FareAmounts.chosen(destination: destinationFare, flight: flight?.stored, held: hold?.fare)
-        let price = booking.price(at: former?.keptFare(insteadOf: offer) ?? offer)
+        guard let fare = hold?.fare ?? step.map({ former?.keptFare(insteadOf: $0) ?? $0.fare }) else {
+            return Rejection(reason: .saleClosed)
+        }
+        let price = booking.price(at: fare)
+        let claimsPromotion = booking.hasPromotion == true && hold == nil && former == nil && !request.replacesPromotion
+        if claimsPromotion, step?.offersPromotion == false, booking.promisedTotal != price.total {
+            return Rejection(reason: .noPromotion)
+        }
         guard booking.hasAgreed(to: price, heldFare: heldFare) else {
             return Rejection(reason: .priceChanged, currentTotal: price.total)
         }
@@ -136,7 +156,10 @@ struct Sale {
         }
         seats.takeSeat(on: booking.flightID, isHeld: demand.isHeld)
         if demand.isHeld, let key = request.hold { holds[key]?.used += 1 }
-        if demand.isHeld || price != booking.price(at: destinationFare) { prices[booking.number] = (price, hold) }
+        if demand.isHeld || price != booking.price(at: destinationFare) {
+            let discount = booking.hasPromotion == true ? fare.specialDiscount : nil
+            prices[booking.number] = ChosenPrice(price: price, hold: hold, specialDiscount: discount)
+        }
         return nil
     }
 }

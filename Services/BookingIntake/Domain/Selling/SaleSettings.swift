@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The settings that govern requests, holds and loyalty points.
+/// The settings that govern requests, holds, the tariff and loyalty points.
 struct SaleSettings: Sendable {
     var currency = Currency.cop
     /// The amount that earns a loyalty point.
@@ -9,6 +9,8 @@ struct SaleSettings: Sendable {
     var hasSampleDestinations = false
     /// Whether a request without `flight_id` is invalid. If nil, it is invalid if its destination has any flight.
     var requiresFlight: Bool?
+    /// The installation's time zone, which a new tariff stores.
+    var timeZone = "UTC"
     var maxHoldSeconds = 1_800
     /// The maximum number of seats that one publisher may hold at a time.
     var maxHeldSeats = 2_000

@@ -19,7 +19,7 @@ extension Reservations {
             throw .refused(.invalid([Problem(field: "keep_fare", problem: problem, code: .notAllowed)]))
         }
         let problems = pairs.enumerated().flatMap { index, pair in
-            pair.0.problemsWithKeptFare(in: pair.1.contents).map { field, problem in
+            pair.0.problemsWithKeptFare(in: pair.1.contents, isByAirline: publisher == nil).map { field, problem in
                 Problem(field: "requests[\(index)].\(field)", problem: "\(problem) with keep_fare", code: .notAllowed)
             }
         }
@@ -48,7 +48,9 @@ extension ReceivedRequest {
 extension Booking {
     /// The fields of the request that conflict with `keep_fare`. A fare can be kept only for the seat that was sold,
     /// unless the airline has cancelled that seat.
-    fileprivate func problemsWithKeptFare(in request: BookingContents) -> [(field: String, problem: String)] {
+    fileprivate func problemsWithKeptFare(in request: BookingContents, isByAirline: Bool)
+        -> [(field: String, problem: String)]
+    {
         var problems: [(field: String, problem: String)] = []
         if let other = request.destination, other != destination {
             problems.append(("destination", "must stay the same"))
@@ -57,6 +59,9 @@ extension Booking {
             problems.append(("flight_id", "must stay the same"))
         }
         if request.holdID != nil { problems.append(("hold_id", "is not allowed")) }
+        if !isByAirline, request.hasPromotion == true, hasPromotion != true {
+            problems.append(("has_promotion", "can be added only by the airline"))
+        }
         return problems
     }
 }

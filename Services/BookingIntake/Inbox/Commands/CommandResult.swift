@@ -9,6 +9,8 @@ struct CommandResult: Sendable {
     var reply: CommandReply?
     /// Whether a refusal needs no dead letter, because the command has nothing to do.
     var isHarmless = false
+    /// Whether ``OfferReplies`` sends the reply later, because the command's offers are outdated.
+    var awaitsOffers = false
     /// The bookings whose latest outcome is published.
     var outcomesToPublish: [StoredBooking] = []
     /// The subset of ``outcomesToPublish`` that this execution has cancelled, for the metrics.
@@ -50,6 +52,7 @@ struct CommandResult: Sendable {
 struct StoredResult: Codable, Sendable {
     private var reply: CommandReply?
     private var isHarmless = false
+    private var awaitsOffers: Bool?
     /// The booking numbers of ``CommandResult/outcomesToPublish``.
     private var settled: [Int] = []
     private var changes: [ChangeID] = []
@@ -62,6 +65,7 @@ struct StoredResult: Codable, Sendable {
     init(_ result: CommandResult) {
         reply = result.reply
         isHarmless = result.isHarmless
+        awaitsOffers = result.awaitsOffers ? true : nil
         settled = result.outcomesToPublish.map(\.number)
         changes = result.changes.map(ChangeID.init)
         requested = result.requested.isEmpty ? nil : result.requested.map(\.number)
@@ -84,6 +88,7 @@ struct StoredResult: Codable, Sendable {
     func load(from outbox: Outbox) async throws -> CommandResult {
         var result = CommandResult(reply)
         result.isHarmless = isHarmless
+        result.awaitsOffers = awaitsOffers == true
         func bookings(_ numbers: [Int]) async throws -> [StoredBooking] {
             if numbers.isEmpty { return [] }
             return try await BookingRows.select(
@@ -115,7 +120,8 @@ extension CommandResult {
             let bookings = try await BookingRows.select(where: "number = \(resent)", in: outbox.database)
             messages += bookings.compactMap { $0.mailRequest(causedBy: delivery) }
         }
-        var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
+        var replies = replies
+        if let reply, !awaitsOffers { replies += Reply.to(delivery, reply) }
         if let exchange {
             let awaitsPrices = !requested.isEmpty && exchange.bookings.contains { $0.status == .pending }
             if !awaitsPrices { replies += Reply.to(delivery, exchange) }

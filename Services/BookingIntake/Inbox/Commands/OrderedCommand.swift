@@ -17,6 +17,8 @@ protocol OrderedCommand: Sendable {
     var edits: [Edit] { get }
     /// Whether the command waits for the request of an unknown booking, which may be in another queue.
     var waitsForRequest: Bool { get }
+    /// The offers that must be up to date before the sender learns of the command's success.
+    var awaitedOffers: AwaitedOffers? { get }
 
     /// Decides the command and stores its effects. All predecessors have taken effect, and `work` has locked the rows
     /// of the command's access set.
@@ -29,6 +31,7 @@ extension OrderedCommand {
 
     var edits: [Edit] { [] }
     var waitsForRequest: Bool { true }
+    var awaitedOffers: AwaitedOffers? { nil }
     var message: Message { received.message }
     /// The publisher's name in the routing key, if any.
     var publisher: String? { received.publisher }

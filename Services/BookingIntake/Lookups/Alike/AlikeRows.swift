@@ -15,7 +15,7 @@ struct AlikeRows {
     private static let pageSize = 20_000
     private static let columns: PostgresStatement = """
         number, request_id, status, publisher, passenger_name, passenger_age, email, destination, flight_id, has_pet,
-        has_promotion, base_fare, discount, tax, pet_tax, is_record, confirmed_as, moved_from, reason, problems,
+        has_promotion, base_fare, discount, tax, pet_tax, total_price, is_record, confirmed_as, moved_from, reason, problems,
         \(milliseconds: "accepted_at") AS accepted_ms, \(milliseconds: "settled_at") AS settled_ms,
         \(.currency) AS currency
         """
@@ -111,9 +111,9 @@ extension AlikeAnswer.Booking {
         ticket.flight = try row.optionalString("flight_id")
         ticket.pet = try row.optionalBool("has_pet")
         ticket.promotion = try row.optionalBool("has_promotion")
-        if let discount = try row.optionalInt("discount") {
+        if try row.optionalInt("total_price") != nil {
             let price = Price(
-                baseFare: try row.int("base_fare"), discount: discount, tax: try row.int("tax"),
+                baseFare: try row.int("base_fare"), discount: try row.int("discount"), tax: try row.int("tax"),
                 petTax: try row.int("pet_tax"))
             ticket.sale = Ticket.Sale(at: try row.time("settled_ms"), price: price, isRecord: try row.bool("is_record"))
         }

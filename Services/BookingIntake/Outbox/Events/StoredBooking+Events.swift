@@ -11,6 +11,7 @@ extension StoredBooking {
             hasPromotion: booking.hasPromotion ?? false, baseFare: booking.fare?.baseFare ?? 0,
             tax: booking.fare?.tax ?? 0, petTax: booking.fare?.petTax ?? 0
         )
+        event.discount = booking.fare?.specialDiscount
         event.currency = currency
         return event.inEpoch(request.epoch)
     }

@@ -62,7 +62,8 @@ extension StoredBooking {
     static let generatedColumns: PostgresStatement = """
         b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
-        b.problems, b.accepted_epoch, \(.currency) AS currency
+        b.problems, b.accepted_epoch, \(.currency) AS currency,
+        CASE WHEN b.flight_id IS NULL THEN \(.presentSteps(ofDestination: "b.destination")) END AS steps
         """
 
     /// The new value of `confirmed_as` in an UPDATE of `bookings b` that changes the passenger's details.
@@ -86,6 +87,7 @@ extension Booking {
         destination = try row.optionalString("destination")
         hasPet = try row.optionalBool("has_pet")
         hasPromotion = try row.optionalBool("has_promotion")
+        if hasPromotion == true, fare != nil { fare = try FareAmounts(row, discount: row.optionalInt("discount")) }
         promisedTotal = try row.optionalInt("promised_total")
         schedule = Schedule(try row.optionalString("schedule"))
         confirmedDeparture = try row.optionalTime("confirmed_departure_ms")

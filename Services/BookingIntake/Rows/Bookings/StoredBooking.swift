@@ -23,6 +23,8 @@ final class StoredBooking: Sendable {
         let hasReplyAddresses: Bool
         /// The hold that the request names. It is not stored, and is set only for a booking that was just inserted.
         var holdID: String?
+        /// For a booking without a flight that was just inserted, the present steps of its destination's offer.
+        var destinationOffer: [PriceStep]?
     }
 
     /// The confirmation or rejection.
@@ -105,7 +107,7 @@ final class StoredBooking: Sendable {
             acceptedAt: try row.time("accepted_ms"), epoch: epoch, contentHash: new.request.contentHash,
             expiresAt: contents.expiresAt, hashIncludesFieldAliases: true,
             problems: try row.optionalString("problems"),
-            hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID)
+            hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID, destinationOffer: try row.steps())
         decision = try row.optionalTime("settled_ms").map { Decision(at: $0, epoch: epoch) }
         cancellation = nil
         customer = booking.email?.lowercased()
@@ -116,9 +118,11 @@ final class StoredBooking: Sendable {
     }
 
     /// The pending booking with the amounts that its sale has chosen, which `booking.accepted` passes to pricing.
-    func repriced(_ price: Price) -> StoredBooking {
+    func repriced(_ chosen: Sale.ChosenPrice) -> StoredBooking {
         var repriced = booking
-        repriced.fare = FareAmounts(baseFare: price.baseFare, tax: price.tax, petTax: price.petTax)
+        let price = chosen.price
+        repriced.fare = FareAmounts(
+            baseFare: price.baseFare, tax: price.tax, petTax: price.petTax, discount: chosen.specialDiscount)
         return StoredBooking(self, with: repriced)
     }
 

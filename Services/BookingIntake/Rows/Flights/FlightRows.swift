@@ -8,16 +8,21 @@ extension SeatedFlight {
     static let heldSeats: PostgresStatement =
         "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, clock_timestamp()) ELSE 0 END"
 
+    /// The present steps of a flight `f`.
+    static let presentSteps = PostgresStatement.presentSteps(ofFlight: "f.flight_id")
+
     /// Selects flights, and returns them in the order of their departures.
     /// - Parameter condition: what follows `FROM flights f WHERE`, with any ORDER BY, LIMIT or locking clause.
-    static func select(where condition: PostgresStatement, held: PostgresStatement = heldSeats) -> PostgresStatement {
+    static func select(
+        where condition: PostgresStatement, held: PostgresStatement = heldSeats, steps: PostgresStatement = presentSteps
+    ) -> PostgresStatement {
         """
         WITH f AS MATERIALIZED (SELECT * FROM flights f WHERE \(condition))
         SELECT f.flight_id, f.origin, f.destination, f.seats, f.seats_taken, \(held) AS seats_held,
             \(milliseconds: "f.departs_at") AS departs_ms, \(milliseconds: "f.arrives_at") AS arrives_ms,
             \(milliseconds: "f.sale_ends_at") AS sale_ends_ms, f.departs_at <= now() AS has_departed,
             f.cancelled_at IS NOT NULL AS is_cancelled, (f.sale_ends_at <= now()) IS TRUE AS is_sale_closed,
-            f.base_fare AS own_fare, f.tax AS own_tax, f.pet_tax AS own_pet_tax,
+            f.base_fare AS own_fare, f.tax AS own_tax, f.pet_tax AS own_pet_tax, \(steps) AS steps,
             d.base_fare, d.tax, d.pet_tax, d.time_zone AS destination_zone,
             (SELECT time_zone FROM destinations WHERE destination = f.origin) AS origin_zone
         FROM f LEFT JOIN LATERAL (SELECT * FROM destinations WHERE destination = f.destination LIMIT 1) d ON true
@@ -27,6 +32,7 @@ extension SeatedFlight {
 
     init(_ row: PostgresRow) throws(PostgresError) {
         destinationFare = try FareAmounts(row)
+        offer = try row.steps()
         hasDeparted = try row.bool("has_departed")
         isSaleClosed = try row.bool("is_sale_closed")
         taken = try row.int("seats_taken")
@@ -47,8 +53,10 @@ extension SeatedFlight {
 }
 
 extension FareAmounts {
-    init(_ row: PostgresRow) throws(PostgresError) {
-        self.init(baseFare: try row.int("base_fare"), tax: try row.int("tax"), petTax: try row.int("pet_tax"))
+    init(_ row: PostgresRow, discount: Int? = nil) throws(PostgresError) {
+        self.init(
+            baseFare: try row.int("base_fare"), tax: try row.int("tax"), petTax: try row.int("pet_tax"),
+            discount: discount)
     }
 }
 
