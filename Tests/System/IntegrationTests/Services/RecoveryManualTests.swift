@@ -128,6 +128,45 @@ struct RecoveryManualTests {
         }
     }
 
+    @Test("confirm lost bookings at their agreed prices, although the tariff's steps have moved on")
+    func tariff() async throws {
+        try await TestSystem.with(hasBrokerUsers: false) { system in
+            let (backups, steps) = (try ManualPage("backups"), try ManualPage("lost-data"))
+            let heading = steps.headings[2]
+            var shell = try OperatorShell(system)
+            let rules = """
+                {"rules": [{"name": "VAT", "tax_percent": 19, "promotion": 12.5},
+                {"name": "full", "load_above": 50, "percent": 33.33}]}
+                """
+            try await send([schedule("F1", seats: 4), ("tariff.set", rules)], to: system)
+            try await shell.type(backups["Dump"])
+
+            // The abandoned hold raises the first booking's price, and is not resent.
+            var (dear, cheap) = (SampleRequest(id: "dear"), SampleRequest(id: "cheap"))
+            (dear.hasPromotion, cheap.hasPet) = (true, true)
+            (dear.more, cheap.more) = (#", "flight_id": "F1""#, #", "flight_id": "F1""#)
+            try await send([hold("abandoned", seats: 2)], to: system)
+            var agreed = [try await system.book(dear)]
+            try await send([release("abandoned")], to: system)
+            agreed.append(try await system.book(cheap))
+            try #require(agreed.map(\.baseFare) == [42_665_600, 32_000_000])
+
+            try await system.withoutIntake { try await shell.type(backups["Restore", 1]) }
+            try await shell.type(steps[heading, 1])
+            for (request, outcome) in zip([dear, cheap], agreed) {
+                let amounts = ["FARE": outcome.baseFare, "TAX": outcome.tax, "PET_TAX": outcome.petTax]
+                for (name, amount) in amounts { shell.variables[name] = "\(Double(amount ?? 0) / 100)" }
+                shell.variables["PROMOTION"] = "12.5"
+                try await shell.type(steps[heading, 2])
+                let restored = try await system.book(request)
+                #expect(restored.bookingNumber > outcome.bookingNumber && restored.totalPrice == outcome.totalPrice)
+            }
+            try await shell.type(steps[heading, 3])
+            let flight = try await system.ask("query.flight", #"{"flight_id": "F1"}"#, as: Flight.self)
+            #expect(flight.totalPrice == 42_665_600 + 2_560_000 + 8_106_464)
+        }
+    }
+
     @Test("recover the users, dead letters and events of a broker that has lost its data")
     func broker() async throws {
         try await PrivateServers.with("broker-loss", only: "rabbitmq") { privateServers in
