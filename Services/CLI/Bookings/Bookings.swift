@@ -39,8 +39,9 @@ struct Bookings: AsyncParsableCommand {
         version: Contract.version,
         subcommands: [
             Request.self, Find.self, Status.self, Trips.self, Cancel.self, Resend.self, BookingListCommand.self,
-            QuoteCommand.self, Destinations.self, Flights.self, Customer.self, Change.self, Changes.self, Comment.self,
-            Comments.self, Forget.self, ReportCommand.self, ForecastCommand.self, AdviceCommand.self, Ask.self,
-            Watch.self, SalesCommand.self, Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
+            QuoteCommand.self, Destinations.self, Flights.self, TariffCommand.self, Customer.self, Change.self,
+            Changes.self, Comment.self, Comments.self, Forget.self, ReportCommand.self, ForecastCommand.self,
+            AdviceCommand.self, Ask.self, Watch.self, SalesCommand.self, Import.self, Health.self, BrokerCommand.self,
+            PublisherCommand.self,
         ])
 }

@@ -12,6 +12,8 @@ extension Workbook {
         package var annotation: TimeAnnotation?
         /// The unit that is shown beside a number, such as `%`, `€` or `USD`.
         package var unit = ""
+        /// Whether the value is shown multiplied by 100. A per cent sign in quotes is only a ``unit``.
+        package var isPercentage = false
         /// Whether the text, or a part of it, is struck through.
         package var isStruck = false
         /// Whether the cell is merged with the cell above, and repeats that cell's value.
@@ -28,7 +30,8 @@ extension Workbook.Format {
         isDate = [14...17, 22...22, 27...31, 34...36, 50...58].contains { $0.contains(id) }
         showsTime = [18...22, 32...33, 46...46].contains { $0.contains(id) }
         showsElapsedHours = id == 46
-        if id == 9 || id == 10 { unit = "%" }
+        isPercentage = id == 9 || id == 10
+        if isPercentage { unit = "%" }
     }
 
     /// Interprets one section of a custom number format, such as `#,##0.00 [$€-407]`.
@@ -49,6 +52,7 @@ extension Workbook.Format {
             annotation = TimeAnnotation(text: clock.map { "\($0)" }.joined(separator: ":"))
         }
         if isDate { return }
+        isPercentage = has("%")
         for token in tokens {
             if case .literal(let text) = token { unit += text }
             guard case .code(let character) = token else { continue }

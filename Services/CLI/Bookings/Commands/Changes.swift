@@ -8,15 +8,23 @@ import CarameloTime
 /// The subcommand `bookings changes`.
 struct Changes: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Show the audit log of a destination's fare or of a flight: who changed what.")
+        abstract: "Show the audit log of a destination's fare, a flight or the tariff: who changed what.")
     @Option(help: "The destination.", transform: singleValue())
     var destination: String?
     @Option(
         help: ArgumentHelp("The flight, instead of a destination.", valueName: "flight-id"), transform: singleValue())
     var flight: String?
+    @Flag(help: "The tariff, instead of a destination; the latest revision comes first.")
+    var tariff = false
     @OptionGroup var broker: Broker
 
+    func validate() throws {
+        guard tariff, destination != nil || flight != nil else { return }
+        throw ValidationError("--tariff can't be combined with --destination or --flight.")
+    }
+
     func run() async throws {
+        if tariff { return try await TariffHistory(broker: broker).run() }
         var changes: [SaleChange] = []
         try await broker.askPages(
             { after in

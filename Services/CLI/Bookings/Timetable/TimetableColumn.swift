@@ -37,13 +37,13 @@ enum TimetableColumn: String, CaseIterable {
         case .flightID, .status, .date, .arrivalDate: nil
         case .origin: terms.origin.map { .text($0) }
         case .destination: terms.destination.map { .text($0) }
-        case .departsAt: terms.departsAt.map { timeCell($0, airports) }
-        case .arrivesAt: terms.arrivesAt.map { timeCell($0, airports) }
+        case .departsAt: terms.departsAt.map { .time($0, at: airport(among: airports)) }
+        case .arrivesAt: terms.arrivesAt.map { .time($0, at: airport(among: airports)) }
         case .seats: terms.seats.map { .number($0) }
         case .baseFare: terms.baseFare.map { .amount($0) }
         case .tax: terms.tax.map { .amount($0) }
         case .petTax: terms.petTax.map { .amount($0) }
-        case .saleEndsAt: terms.saleEndsAt.map { timeCell($0, airports) }
+        case .saleEndsAt: terms.saleEndsAt.map { .time($0, at: airport(among: airports)) }
         }
     }
 
@@ -51,11 +51,13 @@ enum TimetableColumn: String, CaseIterable {
     func airport(among airports: FlightAirports) -> Airport {
         self == .arrivesAt || self == .arrivalDate ? airports.destination : airports.origin
     }
+}
 
+extension Spreadsheet.Cell {
     /// Formats a time with its offset. The offset makes the file independent of the reader's zone, and stops
     /// spreadsheets from reformatting the time.
-    private func timeCell(_ time: Timestamp, _ airports: FlightAirports) -> Spreadsheet.Cell {
-        let local = String(airport(among: airports).wallTime(time).description.map { $0 == "−" ? "-" : $0 })
+    static func time(_ time: Timestamp, at airport: Airport) -> Self {
+        let local = String(airport.wallTime(time).description.map { $0 == "−" ? "-" : $0 })
         let isExact = TypedTime(local, in: nil) == .time(time)
         return .text(isExact ? local : time.description)
     }

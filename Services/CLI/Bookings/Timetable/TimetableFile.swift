@@ -25,7 +25,7 @@ struct TimetableFile {
     private(set) var notes: [String] = []
     /// Warnings that apply to whole columns.
     private(set) var warnings: [String] = []
-    private let options: TimetableOptions
+    private let options: TableOptions
     private let rules: ListRules
     private var hasExportedNames = false
     private var hiddenRows = 0
@@ -34,9 +34,9 @@ struct TimetableFile {
     private var profiles: [Int: ColumnProfile] = [:]
 
     /// - Throws: ``ImportFailure`` if the file or its header can't be used.
-    init(_ file: ImportFile, _ options: TimetableOptions) async throws {
-        self.options = options
-        rules = try options.rules()
+    init(_ file: ImportFile, _ timetable: TimetableOptions) async throws {
+        options = timetable.table
+        rules = try options.rules(for: .timetable)
         var reader = try await TableReader(file, rules)
         while let table = try await reader.next() { try add(table) }
         if hiddenRows > 0 { notes.append("hidden rows are read too: there are \(hiddenRows)") }
@@ -99,7 +99,7 @@ struct TimetableFile {
     }
 
     /// Reports a value in a column without a heading, which often means that a stray separator has shifted the cells.
-    private static func strayValue(in row: TableRow, _ header: TableHeader) -> TimetableRemark? {
+    static func strayValue(in row: TableRow, _ header: TableHeader) -> TimetableRemark? {
         let index = row.cells.indices.first { index in
             let lacksHeading = index >= header.names.count || header.names[index].isEmpty
             return lacksHeading && !row.cells[index].cleaned.isEmpty

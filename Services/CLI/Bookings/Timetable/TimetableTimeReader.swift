@@ -5,7 +5,7 @@ import CarameloWorkbook
 
 /// Reads the times of a row. A time of day gets its date from a date column, or from the departure.
 struct TimetableTimeReader {
-    private static let century = 2000
+    static let century = 2000
 
     let row: TimetableFile.Row
     let airports: FlightAirports
@@ -29,7 +29,7 @@ struct TimetableTimeReader {
         }
 
         guard let clock = Self.timeOfDay(mark?.time ?? text) else {
-            text = plainDate(text, column)
+            text = Self.plainDate(text, order: row.units.orders[column])
             if mark != nil, let departureDay {
                 text = DayMark.removed(
                     from: text, departure: departureDay, order: row.units.orders[column], century: Self.century)
@@ -67,7 +67,8 @@ struct TimetableTimeReader {
     /// The day of the departure as the row writes it; nil if the row has no readable date.
     var writtenDay: Day? {
         if let day = try? day(in: .date) { return day }
-        guard case .day(let day) = date(plainDate(row[.departsAt] ?? "", .departsAt), .departsAt) else { return nil }
+        let text = Self.plainDate(row[.departsAt] ?? "", order: row.units.orders[.departsAt])
+        guard case .day(let day) = date(text, .departsAt) else { return nil }
         return day
     }
 
@@ -152,7 +153,7 @@ struct TimetableTimeReader {
     private func day(in column: TimetableColumn?) throws(TimetableRemark) -> Day? {
         guard let column, let text = row[column], !text.isEmpty, !text.isPlaceholder else { return nil }
         if let annotation = row.formats[column]?.annotation { throw remark(column, annotation.problem) }
-        switch date(plainDate(text, column), column) {
+        switch date(Self.plainDate(text, order: row.units.orders[column]), column) {
         case .day(let day): return day
         case .ambiguous, .twoDigitYear: throw remark(column, "is ambiguous: add --dates dmy or --dates mdy")
         case nil: throw remark(column, ImportDate.problem(ofSerial: text) ?? "must be a date, such as 2040-12-01")
@@ -164,13 +165,13 @@ struct TimetableTimeReader {
     }
 
     /// Separates the parts of `15MAR41`, and removes a leading weekday that agrees with the date.
-    private func plainDate(_ text: String, _ column: TimetableColumn) -> String {
+    static func plainDate(_ text: String, order: ImportDate.Order?) -> String {
         let digits = text.prefix(while: \.isNumber)
         let name = text[digits.endIndex...].prefix(while: \.isLetter)
         guard name.count >= 3 else { return text }
         let rest = String(text[name.endIndex...].drop { ",. ".contains($0) })
         if !digits.isEmpty { return "\(digits) \(name) \(rest)" }
-        guard case .day(let day) = date(rest, column) else { return text }
+        guard case .day(let day) = ImportDate(rest, order: order, century: century) else { return text }
         let isWeekday = Language.allCases.contains {
             LocalizedFormatter(language: $0).long(day).folded.hasPrefix(String(name).folded)
         }

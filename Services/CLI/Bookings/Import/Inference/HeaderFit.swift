@@ -25,6 +25,12 @@ struct HeaderFit: Comparable {
             hasExportedNames = exported.count > (exported.contains(.flightID) ? 1 : 2)
             return
         }
+        if rules.purpose == .tariff {
+            let columns = Set(headings.compactMap { TariffColumn(heading: $0.text) })
+            fields = columns.count
+            isComplete = columns.contains(.name) && !columns.isDisjoint(with: TariffColumn.effects)
+            return
+        }
         let found = Set(
             headings.filter { !AddressSyntax.isUsable($0.text) }.compactMap { rules.likelyRole(of: $0)?.field })
         fields = found.count

@@ -3,7 +3,7 @@ import CarameloTime
 
 /// The rules for reading a list: its purpose, the options, and the user's answers to questions.
 struct ListRules: Sendable {
-    enum Purpose { case requests, groups, history, comments, timetable }
+    enum Purpose { case requests, groups, history, comments, timetable, tariff }
 
     private(set) var purpose: Purpose
     private(set) var options: ListOptions
@@ -32,14 +32,14 @@ struct ListRules: Sendable {
         if let name = options.timeZone { try apply(Setting(.timeZone, name)) }
     }
 
-    /// The fields that a file can have. A timetable has its own columns: see ``TimetableColumn``.
+    /// The fields that a file can have. Timetables and tariffs have their own columns.
     var fields: [ImportField] {
         switch purpose {
         case .requests: ImportField.ofRequests + ImportField.ofContact
         case .groups: ImportField.ofGroups + ImportField.ofContact
         case .history: ImportField.ofRecords
         case .comments: ImportField.ofComments
-        case .timetable: []
+        case .timetable, .tariff: []
         }
     }
 
@@ -50,7 +50,7 @@ struct ListRules: Sendable {
         case .requests, .groups: return passenger
         case .history: return [[.confirmedAt]] + passenger + [[.totalPrice, .baseFare]]
         case .comments: return [[.requestID], [.text]]
-        case .timetable: return []
+        case .timetable, .tariff: return []
         }
     }
 

@@ -119,7 +119,7 @@ struct JSONTable {
 }
 
 /// Converts byte offsets in a text to line numbers. The offsets must be requested in ascending order.
-private struct LineCounter {
+struct LineCounter {
     private let bytes: [UInt8]
     private var offset = 0
     private var line: Int

@@ -29,6 +29,7 @@ extension ImportFile {
         let text = try first.decode(start, isLast: false)
         let isJSON = if let format = rules.options.format { format == .jsonl } else { try isJSON(text) }
         let decoder = try ImportDecoder(start: start, encoding: rules.options.encoding)
+        if isJSON, rules.purpose == .tariff { return TextRows(self, decoder, TariffJSONRows()) }
         return TextRows(self, decoder, isJSON ? JSONRows(rules, start: text) : CSVRows(rules))
     }
 
