@@ -55,7 +55,8 @@ struct PrivateRun {
         let zone = testbed.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
         let scope: ChainMaker.Scope = rollout.isEnabled ? .repliesOnly : .everything
         let session = try await Session(
-            setup, amqpURL: testbed.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope)
+            setup, amqpURL: testbed.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope,
+            changesTariff: rollout.from == nil)
         let stored = StoredBookings(testbed.databaseURL, session.translator)
         let watch = Task { await session.watch(log) { await testbed.backlog().map(Session.backlog) } }
         defer { watch.cancel() }

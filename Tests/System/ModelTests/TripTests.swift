@@ -132,6 +132,27 @@ struct TripTests {
         #expect(trip.finalState.paid["t.b"]?.petTax == (hasPet == nil ? 4_000_000 : 0))
     }
 
+    @Test("a publisher cannot move a pet to a flight with a higher pet tax", arguments: [false, true], [false, true])
+    func petTax(isNamed: Bool, hasPet: Bool) {
+        var state = trip(.release("h"), isNamed: isNamed).finalState
+        var flight = FlightChange("P", to: "Cartagena", departs: "2099-01-01T00:00:00Z", seats: 2)
+        flight.petTax = 4_000_001
+        state.apply(Chain.Link(.schedule(flight)))
+        state.apply(
+            Chain.Link(.trip(.exchange([Sample.request("t.a", ["replaces": .text("t.0"), "has_pet": .flag(hasPet)])]))))
+        let replies = state.apply(Chain.Link(.trip(.change(["t.a"], Details(flight: "P")))))
+        #expect(replies == [isNamed && hasPet ? .refused("price_changed") : .done])
+    }
+
+    @Test("only the airline's key may add the promotion to a kept fare", arguments: [false, true])
+    func addedPromotion(isNamed: Bool) {
+        var state = trip(.release("h"), isNamed: isNamed).finalState
+        var request = Sample.request("t.a", ["replaces": .text("t.0"), "has_promotion": .flag(true)])
+        request.keptFare = state.paid["t.0"]
+        let replies = state.apply(Chain.Link(.trip(.exchange([request]))))
+        #expect(replies == [isNamed ? .refused("invalid_request") : .done])
+    }
+
     @Test("the ledger has each sale and refund once, and equals the report")
     func ledger() throws {
         let trip = trip(.cancel(["t.1"]))

@@ -181,6 +181,10 @@ package struct FlightChange: Sendable, Hashable {
     package var force: Bool
     /// The flight's own fare; nil keeps the stored fare.
     package var baseFare: Int?
+    /// The flight's own pet tax. Only the flights of trips have one.
+    package var petTax: Int?
+    /// Only the flights that are sold under a tariff have an origin.
+    package var origin: String?
 
     package init(
         _ flight: String, to destination: String, departs: String, seats: Int, revision: Int? = nil, force: Bool = false
@@ -196,10 +200,12 @@ package struct FlightChange: Sendable, Hashable {
     package var body: [UInt8] {
         let revision = revision.map { ", \"revision\": \($0)" } ?? ""
         let fare = baseFare.map { ", \"base_fare\": \($0)" } ?? ""
+        let petTax = petTax.map { ", \"pet_tax\": \($0)" } ?? ""
+        let origin = origin.map { ", \"origin\": \(Value.quoted($0))" } ?? ""
         return Array(
             """
             {"flight_id": \(Value.quoted(flight)), "destination": \(Value.quoted(destination)), \
-            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(fare)\(revision)\
+            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(fare)\(petTax)\(origin)\(revision)\
             \(force ? ", \"force\": true" : "")}
             """.utf8)
     }

@@ -14,8 +14,7 @@ package struct Fare: Sendable, Hashable {
     package func amounts(hasPet: Bool, hasPromotion: Bool) -> Amounts {
         // 10 %, rounded half up.
         let discount = hasPromotion ? base / 10 + (base % 10 >= 5 ? 1 : 0) : 0
-        let petTax = hasPet ? petTax : 0
-        return Amounts(base: base, discount: discount, tax: tax, petTax: petTax, total: base - discount + tax + petTax)
+        return Amounts(base: base, discount: discount, tax: tax, petTax: hasPet ? petTax : 0)
     }
 }
 
@@ -34,6 +33,11 @@ package struct Amounts: Sendable, Hashable {
         self.petTax = petTax
         self.total = total
     }
+
+    /// Computes the total.
+    package init(base: Int, discount: Int, tax: Int, petTax: Int) {
+        self.init(base: base, discount: discount, tax: tax, petTax: petTax, total: base - discount + tax + petTax)
+    }
 }
 
 /// The current schedule of a flight.
@@ -46,6 +50,8 @@ package struct ScheduledFlight: Sendable, Hashable {
     package var revision: Int?
     /// The flight's own base fare, which replaces the destination's base fare.
     package var baseFare: Int?
+    /// The flight's own pet tax. Only the flights of trips have one.
+    package var petTax: Int?
 
     package init(destination: String, departs: Int, seats: Int, revision: Int? = nil, baseFare: Int? = nil) {
         self.destination = destination
@@ -56,7 +62,9 @@ package struct ScheduledFlight: Sendable, Hashable {
     }
 
     /// The flight's fare, given its destination's fare.
-    func fare(_ usual: Fare) -> Fare { Fare(base: baseFare ?? usual.base, tax: usual.tax, petTax: usual.petTax) }
+    func fare(_ usual: Fare) -> Fare {
+        Fare(base: baseFare ?? usual.base, tax: usual.tax, petTax: petTax ?? usual.petTax)
+    }
 }
 
 /// The current fare of a registered destination.

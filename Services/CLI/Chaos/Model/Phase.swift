@@ -40,6 +40,8 @@ package struct Phase: Sendable {
     package var checkouts: [Checkout] = []
     /// The trips. Their commands are not in ``issued``.
     package var trips: [Trip] = []
+    /// Nil if the tariff was left alone. The requests of these sales are not in ``issued``.
+    package var tariffSales: TariffSales?
     /// The observed final states, by subject. They are needed for the subjects of chains, and for bookings that are
     /// part of a trip, have several changes in flight, or may have moved to one of several flights.
     package var traces: [String: Trace] = [:]
@@ -72,6 +74,8 @@ package struct Difference: Sendable, Equatable, CustomStringConvertible {
         case dishonoured
         /// A booking's price differs from the expected price, or a hold has a fare that its flight never had.
         case mispriced
+        /// A hold or booking has a price that no tariff in force explains.
+        case offTariff = "off-tariff"
         /// A seat was unavailable although it was neither sold nor in a valid hold.
         case blocked
         /// A trip is in a state that no sequence of whole commands explains.

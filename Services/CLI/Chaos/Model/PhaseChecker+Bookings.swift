@@ -87,6 +87,10 @@ extension PhaseChecker {
         if contents.isValid, let flight = contents.flight, flightAlternatives[flight] != nil {
             decisions.insert(.rejected("flight_cancelled"))
         }
+        // Under a tariff, a flight whose destination has changed is not on sale until it has been priced again.
+        if contents.isValid, phase.tariffSales != nil, Set(flights.compactMap { $0?.destination }).count > 1 {
+            decisions.insert(.rejected("sale_closed"))
+        }
         return decisions
     }
 

@@ -67,9 +67,11 @@ struct PhaseChecker {
         for (id, issued) in corrections { checkCorrection(issued, about: id) }
         for chain in phase.chains { checkChain(chain) }
         for trip in phase.trips { checkTrip(trip) }
+        if let sales = phase.tariffSales { checkTariffSales(sales) }
         for (id, copies) in cancellations.all { checkCancellations(copies, of: id, requests.all[id] ?? []) }
         let members = groups.all.values.flatMap { $0.first?.0.requests.map(\.id) ?? [] }
-        checkFirstBookings(Array(requests.all.keys) + records.all.keys + members + phase.trips.flatMap(\.requestIDs))
+        let others = phase.trips.flatMap(\.requestIDs) + (phase.tariffSales?.requests.map(\.id) ?? [])
+        checkFirstBookings(Array(requests.all.keys) + records.all.keys + members + others)
         checkSeats(flights, Array(requests.all.keys) + members)
         checkCancelledFlights()
         checkCheckouts()

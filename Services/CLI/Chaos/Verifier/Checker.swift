@@ -50,6 +50,7 @@ package struct Checker {
         phase.checkouts = history.checkouts
         let corrected = history.load.filter { $0.planned.kind == .change }.flatMap(\.planned.command.requestIDs)
         phase.trips = history.trips
+        phase.tariffSales = history.tariffSales
         let changed = Set(corrected + history.chains.map(\.chain.subject) + history.trips.flatMap(\.requestIDs))
         phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seen)
         // After a change, only the confirmation event still has the original name and e-mail address.
@@ -89,6 +90,7 @@ package struct Checker {
         for chain in history.chains { count(chain) }
         if !history.checkouts.isEmpty { count(history.checkouts) }
         if !history.trips.isEmpty { count(history.trips) }
+        if let sales = history.tariffSales { count(sales) }
         counts.ledgerRows = observed.ledgers.values.map(\.entries.count).max()
         for booking in oracle.bookings.values {
             counts.outcomes[booking.outcome.reason ?? booking.outcome.status.rawValue, default: 0] += 1
@@ -127,6 +129,21 @@ package struct Checker {
             counts.confirmed += 1
         }
         counts.trips = TripCounts(trips, findings)
+    }
+
+    private mutating func count(_ sales: TariffSales) {
+        let keys = sales.steps.map { step in
+            switch step.action {
+            case .hold: RoutingKey.seatsHold
+            case .book(let requests): requests.count == 1 ? RoutingKey.bookingRequest : RoutingKey.bookingGroup
+            case .release: RoutingKey.seatsRelease
+            }
+        }
+        for key in keys + sales.replies.map({ _ in RoutingKey.tariffSet }) {
+            counts.commands[key, default: 0] += 1
+            counts.confirmed += 1
+        }
+        counts.tariff = TariffCounts(sales, oracle, findings)
     }
 
     /// Counts the unconfirmed commands that took effect, unless a confirmed command can have had the same effect.

@@ -40,6 +40,8 @@ package struct History: Sendable {
     var checkouts: [Checkout] = []
     /// The trips, which are sent concurrently with the main load.
     var trips: [Trip] = []
+    /// Nil in a run that leaves the tariff alone. The schedules of its flights are in ``load``.
+    var tariffSales: TariffSales?
 
     var all: [Entry] { setup.flatMap(\.self) + load }
 }

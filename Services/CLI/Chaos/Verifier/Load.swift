@@ -165,6 +165,26 @@ package final class Load: Sendable {
         }
     }
 
+    /// Waits until a time, or until the generation of commands has ended.
+    func pause(until end: ContinuousClock.Instant) async throws {
+        while .now < end, !isComplete { try await Task.sleep(for: .milliseconds(50)) }
+        try Task.checkCancellation()
+    }
+
+    /// Repeats an attempt until it returns a reply.
+    /// - Throws: ``TestFailure`` if the timer expires first.
+    func untilReply<Received>(to step: String, _ attempt: () async -> Received?) async throws -> Received {
+        let start = ContinuousClock.now
+        repeat {
+            if let reply = await attempt() {
+                timer.recordProgress()
+                return reply
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        } while !timer.hasExpired(since: start)
+        throw TestFailure("\(step) had no reply, and nothing made progress for \(timer.limit)")
+    }
+
     /// When a command without a confirm or a reply counts as unknown. Changes of destinations and flights wait as long
     /// as the run makes progress, because the expected results of later commands depend on them.
     private func deadline(for planned: PlannedCommand, since start: ContinuousClock.Instant) -> ContinuousClock.Instant

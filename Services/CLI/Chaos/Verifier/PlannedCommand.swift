@@ -42,4 +42,13 @@ extension PlannedCommand {
     package init(_ kind: Kind, _ command: Command, id: String, after: String? = nil) {
         self.init(id: id, kind: kind, command: command, after: after)
     }
+
+    /// A single request, or a group with this id. It requests a reply.
+    init(booking requests: [SentRequest], id: String) {
+        if requests.count == 1 {
+            self.init(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
+        } else {
+            self.init(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
+        }
+    }
 }

@@ -26,6 +26,8 @@ package final class Session: Sendable {
     private let checkoutLoad: CheckoutLoad?
     /// Nil in a run without trips.
     private let tripLoad: TripLoad?
+    /// Nil in a run that leaves the tariff alone.
+    private let tariffLoad: TariffLoad?
     package let observer: Observer
     /// One client for each publisher.
     private let clients: [BookingClient]
@@ -47,9 +49,11 @@ package final class Session: Sendable {
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
     ///   - zone: the `REPORT_TIME_ZONE` to assume if the installation has not chosen one.
     ///   - scope: the kinds of chains that may be sent.
+    ///   - changesTariff: whether the run may replace the tariff. That needs a private, new database, and replicas that
+    ///     all support tariffs.
     package init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
-        timeout: Duration = .seconds(120), scope: ChainMaker.Scope
+        timeout: Duration = .seconds(120), scope: ChainMaker.Scope, changesTariff: Bool = false
     ) async throws {
         self.setup = setup
         self.timeout = timeout
@@ -78,26 +82,30 @@ package final class Session: Sendable {
         load = Load(clients, chains, probe, translator, timeline, latencies, timer)
         checkoutLoad =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
+        tariffLoad =
+            changesTariff ? TariffLoad(TariffMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
         if setup.trips {
             let sender = TripSender(
                 addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timer: timer,
                 onSend: latencies.begin)
-            tripLoad = TripLoad(sender: sender, generator: generator, setup: setup)
+            tripLoad = TripLoad(sender: sender, generator: generator, setup: setup, allowsRelease20: !changesTariff)
         } else {
             tripLoad = nil
         }
     }
 
+    var changesTariff: Bool { tariffLoad != nil }
+
     /// The destinations that the run registers, except the destinations that chains create.
     package var destinations: [String] {
         generator.destinations
             + [generator.changingDestination, generator.destinationWithoutFlights, generator.destinationOfTrips]
-            + (checkoutLoad.map { [$0.maker.destination] } ?? [])
+            + [checkoutLoad?.maker.destination, tariffLoad?.maker.destination].compactMap(\.self)
     }
 
-    /// The commands that were sent after the setup, except chains, trips, holds and releases.
-    var entries: [History.Entry] { load.entries + (checkoutLoad?.entries ?? []) }
+    /// The commands that were sent after the setup, except chains, trips, holds, releases and the tariff's sales.
+    var entries: [History.Entry] { load.entries + (checkoutLoad?.entries ?? []) + (tariffLoad?.entries ?? []) }
 
     /// The ids of the bookings that the run has requested.
     /// - Parameter onlyAcknowledged: whether to omit the requests that may not have arrived.
@@ -105,6 +113,7 @@ package final class Session: Sendable {
         let chains = load.chains.sent.filter { $0.confirmed > 0 || !onlyAcknowledged }
         let commands = entries.filter { $0.isAcknowledged || !onlyAcknowledged }.map(\.planned.command)
         return Set(commands.flatMap(\.requestedBookings)).union(chains.requestIDs).union(trips.flatMap(\.requestIDs))
+            .union(tariffLoad?.sales.requests.map(\.id) ?? [])
     }
 
     /// The trips, each with the rounds that have begun.
@@ -130,7 +139,8 @@ package final class Session: Sendable {
         var history = History()
         history.begins = Self.now
         var generator = generator
-        for step in generator.setup() + (checkoutLoad?.maker.setup ?? []) {
+        let ofTariff = tariffLoad.map { [[$0.maker.setup]] } ?? []
+        for step in generator.setup() + (checkoutLoad?.maker.setup ?? []) + ofTariff {
             history.setup.append(try await load.setUp(step))
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
@@ -145,6 +155,7 @@ package final class Session: Sendable {
         async let sent: Void = load.run(generator, rate: setup.rate)
         async let checkoutsDone: Void? = checkoutLoad?.run(setup, holdSeconds: holdSeconds)
         async let tripsDone: Void? = tripLoad?.run(beside: load, holdSeconds: holdSeconds)
+        async let tariffDone: Void? = tariffLoad?.run(setup)
         let due = ContinuousClock.now + .seconds(setup.seconds)
         loadEnd.withLock { $0 = due }
         deadline.withLock { $0 = due + repairTime + timeout }
@@ -154,7 +165,9 @@ package final class Session: Sendable {
         try Task.checkCancellation()
         try await checkoutsDone
         try await tripsDone
+        try await tariffDone
         history.trips = trips
+        history.tariffSales = tariffLoad?.sales
         history.load = entries
         history.checkouts = checkoutLoad?.checkouts ?? []
         let changes = history.load.filter { !$0.isAcknowledged && [.set, .schedule].contains($0.planned.kind) }
@@ -226,10 +239,11 @@ package final class Session: Sendable {
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
         let ofCheckouts = checkoutLoad?.maker.flights.map(\.flight) ?? []
         let ofTrips = trips.flatMap(\.finalState.flights.keys)
+        let ofTariff = tariffLoad?.sales.flights.map(\.schedule.flight) ?? []
         let addresses = (1...generator.addresses).map(generator.address)
         var observed = Observations()
         observed.reports = try await observer.reports(names.map { .init($0) } + more)
-        observed.flights = try await observer.flights(flights + ofChains + ofCheckouts + ofTrips)
+        observed.flights = try await observer.flights(flights + ofChains + ofCheckouts + ofTrips + ofTariff)
         observed.customers = try await observer.customers(addresses)
         observed.destinations = try await observer.destinations()
         if setup.trips { observed.ledgers = try await observer.ledgers(ledgerFilters) }

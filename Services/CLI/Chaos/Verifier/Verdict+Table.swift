@@ -20,6 +20,7 @@ extension Verdict {
         for part in unchecked { output.line(part.sentence) }
         if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
         if let trips = counts.trips { output.line(trips.sentence) }
+        if let tariff = counts.tariff { output.line(tariff.sentence) }
         output.line(
             "\(NumberFormat.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
         if waits.bookings > 0 { output.line(waits.sentence) }

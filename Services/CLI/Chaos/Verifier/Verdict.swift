@@ -90,6 +90,8 @@ package struct Verdict: Codable, Sendable {
         var checkouts: CheckoutCounts?
         /// Nil in a run without trips.
         var trips: TripCounts?
+        /// Nil in a run that leaves the tariff alone.
+        var tariff: TariffCounts?
         /// The number of rows in the largest ledger that was compared; nil if no ledger was compared.
         var ledgerRows: Int?
     }

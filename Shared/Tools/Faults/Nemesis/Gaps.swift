@@ -50,7 +50,7 @@ struct Gaps: Sendable {
     /// Some consumers also publish and wait for confirms.
     private static let all: [Gap] = {
         let outcomes = ["booking.confirmed", "booking.rejected", "booking.cancelled"]
-        let catalog = ["destination.set", "flight.schedule"]
+        let catalog = ["destination.set", "flight.schedule", "tariff.set"]
         let trips = ["trip.change", "trip.cancel", "trip.exchange"]
         let cancellations = ["booking.cancel", "booking.group_cancel", "flight.cancel"]
         let aftersales = ["booking.change", "booking.comment"] + cancellations + trips
@@ -74,7 +74,7 @@ struct Gaps: Sendable {
             "booking-intake.searches": ["query.find", "query.history", "query.sales"],
             "booking-intake.aftersales-queries": ["query.trip"],
             "booking-intake.lists": ["query.bookings", "query.flights"],
-            "pricing.quotes": ["quote.fared"],
+            "pricing.quotes": ["quote.fared", "tariff.offers"],
             "stats.settled": outcomes + ["candy.accounted", "booking.replayed", "candy.replayed"],
             "stats.checkpoints": ["figures.settled", "figures.checkpoint"], "stats.queries": ["query.report"],
             "stats.forecasts": ["query.forecast", "query.advice"],
@@ -89,7 +89,7 @@ struct Gaps: Sendable {
             + gaps(notPublishing, ["received", "stored", "acked"])
             // Commands in the inbox have already been acknowledged, so they have no gap `acked`.
             + gaps(["inbox": publishingCommands + trips], ["received", "stored", "published", "confirmed"])
-            + gaps(["inbox": ["booking.comment", "destination.set"]], ["received", "stored"])
+            + gaps(["inbox": ["booking.comment", "destination.set", "tariff.set"]], ["received", "stored"])
     }()
 
     /// The body of a `figures.replay` that changes nothing, because it names a generation that does not exist.

@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloSupport
 import Foundation
 import Testing
@@ -48,13 +49,17 @@ struct ChaosVerdictTests {
         return try JSONDecoder().decode(Verdict.self, from: Data(lastLine.utf8))
     }
 
-    @Test("is valid with required flights and short holds, and includes checkouts and trips")
+    @Test("is valid with required flights, short holds and a tariff, and includes checkouts and trips")
     func healthy() async throws {
         let settings = ["REQUIRE_FLIGHT": "1", "HOLD_MAX_SECONDS": "600"]
         try await TestSystem.with(hasBrokerUsers: true, environment: settings) { system in
+            let rules = #"{"rules": [{"name": "All", "percent": 20, "tax_percent": 19, "promotion": 0}]}"#
+            let reply: CommandReply = try await system.ask("tariff.set", rules)
+            try #require(reply.revision == 1)
             let verdict = try await verdict(on: system, isValid: true)
             #expect(verdict.setup.requiresFlight)
-            #expect(verdict.uncheckedSubjects == ["dead letters", "mail delivery"])
+            #expect(verdict.uncheckedSubjects == ["dead letters", "mail delivery", "prices from a tariff"])
+            #expect(try await system.ask("query.tariff", "{}", as: Tariff.self).revision == 1)
             #expect((verdict.counts.checkouts?.guaranteed ?? 0) > 0)
             #expect((verdict.counts.trips?.exchanged ?? 0) > 0 && (verdict.counts.ledgerRows ?? 0) > 0)
             #expect(verdict.counts.outcomes["confirmed", default: 0] > 50)

@@ -13,6 +13,8 @@ package struct TripMaker: Sendable {
     package var followsRequests = false
     /// Whether the commands must have the same effect in release 1.4.
     package var isUpgrading = false
+    /// Whether the commands must have the same effect in release 2.0.
+    package var allowsRelease20 = false
     private var random: SeededGenerator
     private let prefix: String
     private let destination: String
@@ -31,6 +33,7 @@ package struct TripMaker: Sendable {
         let trip = Trip("\(prefix)-t\(serial)", at: Self.fare, isNamed: random.happens(50))
         var script = TripScript(trip, to: destination, email: email, holdSeconds: holdSeconds, seed: random.next())
         script.statesAllValues = isUpgrading
+        script.allowsRelease20 = allowsRelease20
         script.book(passengers: random.one(of: [1, 2, 2, 3, 3]) ?? 1, hasReturn: random.happens(50))
         if !followsRequests || random.happens(50) { script.endRound() }
         for _ in 0..<random.number(3...8) {

@@ -15,6 +15,9 @@ struct TripScript {
     private let holdSeconds: Int?
     /// Whether replacements state their pet and promotion, which release 1.4 does not take from the replaced booking.
     var statesAllValues = false
+    /// Whether to omit the commands that only release 2.0 accepts from a publisher: a move to a flight with a higher
+    /// pet tax, and a new promotion on a kept fare.
+    var allowsRelease20 = false
     private var serial = 0
     private var requests = 0
     private var isRoundOpen = false
@@ -41,7 +44,11 @@ struct TripScript {
             var change = FlightChange(
                 flight, to: destination, departs: "2099-05-\(flight == returnFlight ? 20 : 10)T10:00:00Z",
                 seats: flight == outbound[2] ? passengers - 1 : passengers, revision: 1)
-            if flight == outbound[1] { change.baseFare = trip.fare.base + 3_000_000 }
+            if flight == outbound[1], !allowsRelease20, random.happens(30) {
+                change.petTax = trip.fare.petTax + 1_000_000
+            } else if flight == outbound[1] {
+                change.baseFare = trip.fare.base + 3_000_000
+            }
             add(.schedule(change))
         }
         endRound()
@@ -80,6 +87,7 @@ struct TripScript {
         var change = FlightChange(
             flight, to: destination, departs: "2020-01-01T00:00:00Z", seats: seats, revision: 2, force: true)
         change.baseFare = state.flights[flight]?.baseFare
+        change.petTax = state.flights[flight]?.petTax
         endRound()
         add(.schedule(change))
         endRound()
@@ -101,7 +109,10 @@ struct TripScript {
         for _ in 1...2 {
             guard let target = random.one(of: outbound.filter { $0 != flight }) else { return }
             var requests = replacements(for: ids, on: target)
-            if random.happens(60) { for (index, id) in ids.enumerated() { requests[index].keptFare = state.paid[id] } }
+            // A lost seat also keeps its pet tax, which the model can ignore only if all flights have the same.
+            if state.flights[outbound[1]]?.petTax == nil, random.happens(60) {
+                for (index, id) in ids.enumerated() { requests[index].keptFare = state.paid[id] }
+            }
             add(.trip(.exchange(requests)))
         }
         if random.happens(50) { add(.trip(.cancel(ids))) }
@@ -147,7 +158,11 @@ struct TripScript {
         let keepsFare = random.happens(70)
         for (index, id) in ids.enumerated() {
             requests[index].fields["flight_id"] = nil
-            if keepsFare { requests[index].keptFare = state.paid[id] }
+            guard keepsFare else { continue }
+            requests[index].keptFare = state.paid[id]
+            if allowsRelease20, trip.isNamed, state.addsPromotion(requests[index]) {
+                requests[index].fields["has_promotion"] = .flag(false)
+            }
         }
         add(.trip(.exchange(requests)))
     }

@@ -59,8 +59,8 @@ package struct TripState: Sendable {
         case .schedule(let change):
             flights[change.flight] = ScheduledFlight(
                 destination: change.destination, departs: TimeParser.milliseconds(change.departs) ?? 0,
-                seats: change.seats,
-                revision: change.revision, baseFare: change.baseFare)
+                seats: change.seats, revision: change.revision, baseFare: change.baseFare)
+            flights[change.flight]?.petTax = change.petTax
         case .end(let flight, _, _): cancel(flight)
         case .request(let request): sell([request])
         case .group(let group):
@@ -100,7 +100,14 @@ package struct TripState: Sendable {
         let codes = awaitsRebooking ? [] : refusals(of: [old], needsConfirmed: true, needsFutureFlight: true)
         guard request.keptFare != nil else { return codes }
         let mayKeepFare = awaitsRebooking ? !isNamed : request.flight == formerFlight(of: request)
-        return codes + (mayKeepFare && request.fields["hold_id"] == nil ? [] : ["invalid_request"])
+        let isValid = mayKeepFare && request.holdID == nil && !(isNamed && addsPromotion(request))
+        return codes + (isValid ? [] : ["invalid_request"])
+    }
+
+    /// Whether a replacement claims a promotion that the replaced booking did not have.
+    package func addsPromotion(_ request: SentRequest) -> Bool {
+        let former = request.replaces.flatMap { accepted[$0] }
+        return request.fields["has_promotion"] == .flag(true) && former?.fields["has_promotion"] != .flag(true)
     }
 
     /// Accepts all requests and cancels the bookings that they replace, or rejects all requests.
@@ -163,7 +170,11 @@ package struct TripState: Sendable {
 
     private func refusals(ofMoving ids: [String], to flight: String) -> [String] {
         guard let new = flights[flight]?.fare(fare) else { return ["unknown_flight"] }
-        let costsMore = ids.compactMap { paid[$0] }.contains { new.base + new.tax > $0.base + $0.tax }
+        let costsMore = ids.contains { id in
+            guard let old = paid[id] else { return false }
+            let petTax = accepted[id]?.fields["has_pet"] == .flag(true) ? new.petTax : 0
+            return new.base + new.tax + petTax > old.base + old.tax + old.petTax
+        }
         let isFull = ids.count > freeSeats(on: flight, without: ids)
         return (isFull ? ["flight_full"] : []) + (isNamed && costsMore ? ["price_changed"] : [])
     }

@@ -1,7 +1,6 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloExperiments
 import CarameloLocking
 import CarameloModel
 
@@ -39,8 +38,7 @@ final class CheckoutLoad: Sendable {
                 }
                 group.addTask { try await self.changeFares(rush.fareChanges) }
                 due += .seconds(RushMaker.commandsPerRush) / setup.rate
-                while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
-                try Task.checkCancellation()
+                try await load.pause(until: due)
             }
         }
     }
@@ -120,16 +118,13 @@ final class CheckoutLoad: Sendable {
     /// Sends the requests, and returns when their seats and prices are decided. The reply `pending` is sufficient for
     /// that.
     private func book(_ requests: [SentRequest], id: String) async throws -> Reply {
-        let planned =
-            requests.count == 1
-            ? PlannedCommand(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
-            : PlannedCommand(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
-        return try await untilReply(to: "\(planned.kind.rawValue) of \(id)") { await send(planned).reply }
+        let planned = PlannedCommand(booking: requests, id: id)
+        return try await load.untilReply(to: "\(planned.kind.rawValue) of \(id)") { await send(planned).reply }
     }
 
     private func ask(_ key: String, _ body: [UInt8], _ customer: Rush.Customer) async throws -> [UInt8] {
         let client = clients[Publishers.index(of: customer.id)]
-        return try await untilReply(to: "\(key) of \(customer.id)") {
+        return try await load.untilReply(to: "\(key) of \(customer.id)") {
             try? await client.ask(key, body, timeout: .seconds(30))
         }
     }
@@ -139,18 +134,6 @@ final class CheckoutLoad: Sendable {
         let entry = await load.send(planned)
         sent.withLock { $0.append(entry) }
         return entry
-    }
-
-    private func untilReply<Received>(to step: String, _ attempt: () async -> Received?) async throws -> Received {
-        let start = ContinuousClock.now
-        repeat {
-            if let reply = await attempt() {
-                load.timer.recordProgress()
-                return reply
-            }
-            try await Task.sleep(for: .milliseconds(200))
-        } while !load.timer.hasExpired(since: start)
-        throw TestFailure("\(step) had no reply, and nothing made progress for \(load.timer.limit)")
     }
 
     /// The nanoseconds since this load was created.

@@ -21,6 +21,12 @@ extension Verdict {
             skip("holds", because: "no request had a certainly valid hold; see HOLD_MAX_SEATS and HOLD_MAX_SECONDS")
         }
         if !setup.trips { for subject in ["trips", "the ledger"] { skip(subject, because: "--no-trips was given") } }
+        if !session.changesTariff {
+            let reason =
+                setup.deployment == nil
+                ? "the previous release may not support one" : "the run leaves the installation's tariff alone"
+            skip("prices from a tariff", because: reason)
+        }
         if !session.generator.hasDeadLetters {
             skip("dead letters", because: "the run sends no command that should become a dead letter")
         }

@@ -113,7 +113,7 @@ extension Verdict.Counts {
     var optionalRows: [Row] {
         let meaning = "Sales and refunds that were compared with the report and the bookings."
         let ledger: [Row] = ledgerRows.map { [("ledger rows", $0, meaning, false)] } ?? []
-        return (checkouts?.rows ?? []) + (trips?.rows ?? []) + ledger
+        return [checkouts?.rows, trips?.rows, tariff?.rows, ledger].flatMap { $0 ?? [] }
     }
 
     private var rowsOfEveryRun: [Row] {

@@ -9,12 +9,15 @@ struct TripLoad: Sendable {
     let sender: TripSender
     let generator: Generator
     let setup: Verdict.Setup
+    /// Whether replicas of release 2.0 may take part.
+    let allowsRelease20: Bool
 
     /// Starts trips until the main load is complete, and waits for their last rounds.
     func run(beside load: Load, holdSeconds: Int) async throws {
         var maker = TripMaker(seed: setup.seed, prefix: generator.prefix, destination: generator.destinationOfTrips)
         maker.holdSeconds = setup.checkouts ? holdSeconds : nil
         maker.isUpgrading = setup.isUpgrading
+        maker.allowsRelease20 = allowsRelease20
         maker.followsRequests = setup.isUndisturbed
         try await withThrowingDiscardingTaskGroup { group in
             var due = ContinuousClock.now
@@ -24,8 +27,7 @@ struct TripLoad: Sendable {
                 group.addTask { try await sender.perform(trip) }
                 made += 1
                 due += .seconds(Self.commandsPerTrip) / setup.rate
-                while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
-                try Task.checkCancellation()
+                try await load.pause(until: due)
             }
         }
     }
