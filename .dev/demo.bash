@@ -23,7 +23,7 @@ demo_command() {
     if [[ -n $keep$open ]]; then
         temporary=''
         print_addresses "$folder"
-        say "" "The timetable and the received mails are in ${folder#"$root/"}." \
+        say "" "The timetable, the tariff and the received mails are in ${folder#"$root/"}." \
             "The demo is left running; ./dev down ends it and deletes its data." \
             "Watch its services on the health page: $(page_of "$folder" stats)health"
     else
@@ -58,9 +58,11 @@ sell_flights() {
     local sale=(caramelo-demo sale --day "$day" --folder "$folder")
     cd "$folder" || return
 
-    demo_heading "1. The airline loads its timetable"
+    demo_heading "1. The airline loads its timetable and its tariff"
     "${sale[@]}" timetable >timetable.csv || return
     show_bookings flight schedule --file timetable.csv --yes || return
+    "${sale[@]}" tariff >tariff.csv || return
+    show_bookings tariff set tariff.csv --yes || return
 
     demo_heading "2. A family of three searches for a flight"
     show_bookings flight list --origin Bogotá --destination Cartagena --from "$day" --to "$day" --seats 3 || return

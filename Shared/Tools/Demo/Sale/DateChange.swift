@@ -38,7 +38,8 @@ struct DateChange {
         }
         try records.save(payments)
 
-        let difference = Currency.cop.write(leg.count * (fare.price().total - old.total))
+        let credit = payments.filter(\.isCredited).reduce(0) { $0 + $1.amount }
+        let difference = Currency.cop.write(leg.count * fare.price().total - credit)
         Output.standard.line(
             "One command exchanges \(leg.count) seats on \(old.id) for \(new.id), a day later. The family pays \(difference)."
         )

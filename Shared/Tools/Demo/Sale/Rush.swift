@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import Glibc
 import Synchronization
 
@@ -40,6 +41,9 @@ final class Rush: Sendable {
         for payment in payments { _ = try await records.mail(to: payment.email, where: \.isConfirmation) }
         let refused = Self.buyers - payments.count
         Output.standard.line("\(payments.count) buyers are confirmed. \(refused) are told flight_full before they pay.")
+        let prices = Dictionary(grouping: payments, by: \.amount).sorted { $0.key < $1.key }
+        let steps = prices.map { "\($1.count) pay \(Currency.cop.write($0))" }
+        Output.standard.line("The price rises as the flight fills: \(steps.joined(separator: ", then ")).")
     }
 
     private func checkOut(_ buyer: Int, killingAt fatalHold: Int) async throws -> [Records.Payment] {

@@ -6,7 +6,7 @@ import CarameloContract
 /// The steps of `./dev demo` that the `bookings` command can't do. `.dev/demo.bash` runs them in order.
 struct Sale: AsyncParsableCommand {
     enum Step: String, CaseIterable, ExpressibleByArgument {
-        case timetable, trip, change, rush
+        case timetable, tariff, trip, change, rush
         case check = "verdict"
     }
 
@@ -39,6 +39,7 @@ struct Sale: AsyncParsableCommand {
         let records = Records(folder: folder)
         switch step {
         case .timetable: Output.standard.write(Array(timetable.csv.utf8))
+        case .tariff: Output.standard.write(Array(timetable.tariffCSV.utf8))
         case .trip: try await FamilyTrip(shop: shop, timetable: timetable, records: records).run()
         case .change: try await DateChange(shop: shop, timetable: timetable, records: records).run()
         case .rush: try await Rush(shop: shop, flight: timetable.outbound, processToKill: kill).run(records)

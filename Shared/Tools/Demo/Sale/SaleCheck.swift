@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
-/// Compares the bookings, flights, mails, ledger and statistics with the timetable and the shop's payments.
+/// Compares the bookings, flights, mails, ledger and statistics with the timetable, the tariff and the payments.
 struct SaleCheck {
     /// A statement that the demo prints, with any differences that disprove it.
     private struct Claim {
@@ -26,9 +26,11 @@ struct SaleCheck {
 
     /// The number of bookings that the family has exchanged.
     private var exchanged: Int { payments.count(where: \.isCredited) }
+
     /// The shop's charges, minus the credits for the exchange and the refunds to the stranded passengers.
-    private var revenue: Int {
-        payments.filter { !$0.isCredited }.reduce(0) { $0 + $1.amount } - stranded * timetable.outbound.total
+    private func revenue(_ bookings: [BookingLine]) -> Int {
+        let cancelled = Set(bookings.filter { $0.status == .cancelled }.map(\.requestID))
+        return payments.filter { !$0.isCredited && !cancelled.contains($0.requestID) }.reduce(0) { $0 + $1.amount }
     }
 
     init(shop: Shop, timetable: Timetable, records: Records) throws {
@@ -46,7 +48,7 @@ struct SaleCheck {
         var delayed: [Claim]
         repeat {
             try await Task.sleep(for: .milliseconds(200))
-            delayed = [try mails(bookings), try await ledger(bookings), try await statistics()]
+            delayed = [try mails(bookings), try await ledger(bookings), try await statistics(bookings)]
         } while !delayed.allSatisfy(\.differences.isEmpty) && ContinuousClock.now < end
         claims += delayed
 
@@ -69,12 +71,15 @@ struct SaleCheck {
     }
 
     private func prices(_ bookings: [BookingLine]) -> Claim {
-        var claim = Claim(text: "All \(payments.count) bookings cost what the timetable says and the customer paid.")
+        var claim = Claim(text: "All \(payments.count) bookings cost what the tariff says and the customer paid.")
+        for flight in timetable.flights {
+            let paid = payments.filter { $0.flightID == flight.id }.map(\.amount).sorted()
+            let prices = paid.indices.map { timetable.price(ofSeat: $0 + 1, on: flight) }
+            claim.expect("payments for \(flight.id)", paid, prices)
+        }
         for payment in payments {
-            let price = timetable.flights.first { $0.id == payment.flightID }?.total ?? 0
             let booking = bookings.first { $0.requestID == payment.requestID }
-            claim.expect("payment for \(payment.requestID)", payment.amount, price)
-            claim.expect("price of \(payment.requestID)", booking?.totalPrice ?? 0, price)
+            claim.expect("price of \(payment.requestID)", booking?.totalPrice ?? 0, payment.amount)
         }
         return claim
     }
@@ -124,6 +129,7 @@ struct SaleCheck {
 
     private func ledger(_ bookings: [BookingLine]) async throws -> Claim {
         let rows = try await shop.ask(SalesQuery()).sales
+        let revenue = revenue(bookings)
         let cancelled = Set(bookings.filter { $0.status == .cancelled }.map(\.requestID))
         var claim = Claim(
             text:
@@ -138,10 +144,10 @@ struct SaleCheck {
         return claim
     }
 
-    private func statistics() async throws -> Claim {
+    private func statistics(_ bookings: [BookingLine]) async throws -> Claim {
         let report = try await shop.ask(ReportQuery())
         var claim = Claim(text: "The statistics show the same sum.")
-        claim.expect("total_collected", report.totalCollected, revenue)
+        claim.expect("total_collected", report.totalCollected, revenue(bookings))
         claim.expect("bookings_confirmed", report.bookingsConfirmed, payments.count - stranded - exchanged)
         claim.expect("bookings_cancelled", report.bookingsCancelled, stranded + exchanged)
         claim.expect("customers", report.customers ?? 0, Set(payments.map(\.email)).count)

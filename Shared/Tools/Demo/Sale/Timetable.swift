@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The flights of the demo's airline.
+/// The flights and the tariff of the demo's airline.
 struct Timetable {
     struct Entry {
         let id, origin, destination: String
@@ -10,10 +10,12 @@ struct Timetable {
         let seats: Int
         /// In pesos.
         let fare, tax: Int
-
-        /// The price of a seat, in minor units.
-        var total: Int { (fare + tax) * 100 }
     }
+
+    /// The tariff's rules for the outbound route. Each raises the fare once so many per cent of the seats are gone.
+    private static let steps = [
+        (name: "Half full", load: 50, percent: 10), (name: "Last seats", load: 75, percent: 15),
+    ]
 
     /// The flight that sells out and is cancelled.
     let outbound: Entry
@@ -39,6 +41,19 @@ struct Timetable {
     }
 
     var flights: [Entry] { [outbound, replacement, inbound, laterInbound] }
+
+    /// The price of a flight's first, second or later seat, in minor units.
+    func price(ofSeat number: Int, on flight: Entry) -> Int {
+        let steps = flight.destination == outbound.destination ? Self.steps : []
+        let percent = steps.filter { number * 100 > $0.load * flight.seats }.reduce(0) { $0 + $1.percent }
+        return flight.fare * (100 + percent) + flight.tax * 100
+    }
+
+    /// The file for `bookings tariff set`.
+    var tariffCSV: String {
+        let rows = Self.steps.map { "\($0.name),\(outbound.origin),\(outbound.destination),\($0.load),\($0.percent)\n" }
+        return "name,origin,destination,load_above,percent\n" + rows.joined()
+    }
 
     /// The file for `bookings flight schedule --file`.
     var csv: String {
