@@ -54,6 +54,28 @@ struct OfferTests {
         }
     }
 
+    @Test("a sale that has waited for a flight's new destination does not get the former destination's price")
+    func newDestination() async throws {
+        try await Intake.with { intake in
+            try await intake.offer("A")
+            try await intake.setTariff(doubling)
+            var locking: Task<[StoredKey: SeatedFlight], any Error>?
+            try await intake.holding("UPDATE flights SET destination = 'Leticia'") {
+                locking = Task {
+                    try await intake.database.inTransaction { connection throws(PostgresError) in
+                        try FlightRows.lock([StoredKey("A")], on: connection)()
+                    }
+                }
+                try await eventually("the sale waits") {
+                    try await intake.selectInt(
+                        "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
+                    ) > 0
+                }
+            }
+            #expect(try await locking?.value[StoredKey("A")]?.isUnpriced == true)
+        }
+    }
+
     @Test("an answer to former inputs is not stored", arguments: ["flight", "tariff", "no tariff"])
     func lateAnswer(change: String) async throws {
         try await Intake.with { intake in

@@ -31,6 +31,7 @@ CREATE TABLE offer_askers ( -- the replies that wait for new offers
     last_number bigint NOT NULL,
     reply_to text NOT NULL,
     correlation_id text NOT NULL, -- empty for none
+    traceparent text,
     type text NOT NULL,
     reply text NOT NULL) -- JSON
     WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);

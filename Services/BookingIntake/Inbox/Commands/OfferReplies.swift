@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
@@ -26,11 +27,13 @@ enum OfferReplies {
         }
         guard let number = try connection.run(last)[0].optionalInt("number") else { return false }
         guard let address = ReplyAddress(delivery), let answer = Reply.to(delivery, reply).first else { return true }
+        // PostgreSQL cannot store U+0000.
+        let traceparent = delivery.traceparent?.text.flatMap { $0.utf8.contains(0) ? nil : $0 }
         connection.enqueue(
             """
-            INSERT INTO offer_askers (command, subject, last_number, reply_to, correlation_id, type, reply)
+            INSERT INTO offer_askers (command, subject, last_number, reply_to, correlation_id, traceparent, type, reply)
             VALUES (\(delivery.id), \(subject), \(number), \(address.storedReplyTo), \(address.storedCorrelationID),
-                \(answer.type), \(String(decoding: answer.body, as: UTF8.self)))
+                \(traceparent), \(answer.type), \(String(decoding: answer.body, as: UTF8.self)))
             """)
         return true
     }
@@ -45,12 +48,13 @@ enum OfferReplies {
                     WHEN a.subject IS NULL THEN (SELECT min(number) FROM outdated_offers)
                     ELSE (SELECT number FROM outdated_offers WHERE subject = a.subject) END <= a.last_number) IS NOT TRUE
                 FOR UPDATE SKIP LOCKED)) RETURNING *)
-            SELECT reply_to, correlation_id, type, reply FROM due ORDER BY command
+            SELECT reply_to, correlation_id, traceparent, type, reply FROM due ORDER BY command
             """
         ).map { row in
             let address = try ReplyAddress(row)
             return Reply(
-                to: address.replyTo, correlationID: address.correlationID, type: try row.string("type"),
+                to: address.replyTo, correlationID: address.correlationID,
+                traceparent: try row.optionalString("traceparent").map(AMQPValue.text), type: try row.string("type"),
                 body: Array(try row.string("reply").utf8))
         }
     }

@@ -62,7 +62,7 @@ extension FareAmounts {
 
 /// Locks and reads rows of the table `flights`.
 enum FlightRows {
-    /// Queues the locks of flights in the order of their ids, and the count of their held seats.
+    /// Queues the locks of flights in the order of their ids, and the lookup of their held seats and offers.
     /// - Returns: the flights that exist.
     static func lock(_ keys: Set<StoredKey>, on connection: isolated PostgresConnection) -> Queued<
         [StoredKey: SeatedFlight]
@@ -70,15 +70,16 @@ enum FlightRows {
         if keys.isEmpty { return { [:] } }
         let isNamed: PostgresStatement = "flight_id = ANY(\(keys.map(\.text))::text[])"
         let locked = connection.enqueue(
-            SeatedFlight.select(where: "\(isNamed) ORDER BY flight_id FOR UPDATE", held: "0"))
+            SeatedFlight.select(where: "\(isNamed) ORDER BY flight_id FOR UPDATE", held: "0", steps: "NULL::text"))
         // The holds are counted in a second statement, whose snapshot and time are taken after the locks were acquired.
         // Otherwise the count could miss a new hold, or include a hold that the previous transaction treated as expired
-        // and whose seats it has sold.
+        // and whose seats it has sold. Likewise, the offer could be that of the flight's former destination.
         let now: PostgresStatement = "date_trunc('milliseconds', statement_timestamp())"
         let counts = connection.enqueue(
             """
-            SELECT flight_id, seats_held_on(flight_id, \(now)) AS held, \(milliseconds: now) AS now_ms
-            FROM flights WHERE \(isNamed) AND held_until > now()
+            SELECT flight_id, CASE WHEN held_until > now() THEN seats_held_on(flight_id, \(now)) END AS held,
+                \(milliseconds: now) AS now_ms, \(SeatedFlight.presentSteps) AS steps
+            FROM flights f WHERE \(isNamed)
             """)
         return { () throws(PostgresError) in
             var flights: [StoredKey: SeatedFlight] = [:]
@@ -88,7 +89,9 @@ enum FlightRows {
             }
             for row in try connection.rows(of: counts) {
                 let id = StoredKey(try row.string("flight_id"))
-                flights[id]?.held = try row.int("held")
+                flights[id]?.offer = try row.steps()
+                guard let held = try row.optionalInt("held") else { continue }
+                flights[id]?.held = held
                 flights[id]?.heldAt = try row.time("now_ms")
             }
             return flights
