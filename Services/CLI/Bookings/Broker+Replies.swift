@@ -6,8 +6,14 @@ import CarameloLanguages
 
 /// Sends queries and commands, and prints their replies.
 extension Broker {
-    private static let stillWaiting =
-        "The command may still take effect. A command for a pending booking waits for the booking's outcome."
+    static let waitForPricing = "Under a tariff, the reply waits until the pricing service has set the new prices."
+
+    /// The message after a command's timeout.
+    private static func stillWaiting(for key: String) -> String {
+        [RoutingKey.flightSchedule, RoutingKey.destinationSet].contains(key)
+            ? "The command has taken effect, or may still take effect. \(waitForPricing)"
+            : "The command may still take effect. A command for a pending booking waits for the booking's outcome."
+    }
 
     /// Sends a query, and prints the reply with `show`, or unchanged with `--json`.
     func ask<Query: Answerable>(_ query: Query, to destination: String? = nil, show: (Query.Reply) -> Void) async throws
@@ -56,7 +62,7 @@ extension Broker {
             body = try await send(
                 Query.routingKey, JSON.encode(query), by: client, timeout: isCommand ? options.commandTimeout : timeout)
         } catch {
-            if isCommand, case .noAnswer = error { Output.error.line(Self.stillWaiting) }
+            if isCommand, case .noAnswer = error { Output.error.line(Self.stillWaiting(for: Query.routingKey)) }
             throw error
         }
         if json, case .answered(let reply)? = try? Answer<Query.Reply>(body) {

@@ -17,7 +17,8 @@ extension BookingOutcome.Reason {
             LocalizedText("another passenger of the group can't be booked", "otra persona del grupo no tiene puesto")
         case .holdUsed:
             LocalizedText("the passenger has already used the hold", "el pasajero ya usó el puesto apartado")
-        case .saleClosed: LocalizedText("the sale for the flight has ended", "la venta del vuelo ya cerró")
+        case .saleClosed: LocalizedText("the flight is not on sale", "el vuelo no está en venta")
+        case .noPromotion: LocalizedText("there is no promotion for this sale", "no hay promoción para esta venta")
         case .priceChanged: LocalizedText("the price has changed", "el precio cambió")
         case .exchanged: LocalizedText("it was exchanged for a new booking", "se cambió por una reserva nueva")
         default: LocalizedText(rawValue, rawValue)

@@ -21,7 +21,7 @@ import Testing
     func headings(header: String) async throws {
         let result = try await plan(header + "\nA;Bogotá;Cali;2099-03-15 22:30;2099-03-16 06:00;9;1'450.000")
         expectFlight(result)
-        #expect(result.price(result.entries[0].terms) == 145_800_000)
+        #expect(result.entries[0].terms?.baseFare == 145_000_000)
     }
 
     @Test(arguments: [

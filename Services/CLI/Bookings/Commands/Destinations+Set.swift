@@ -9,7 +9,8 @@ extension Destinations {
     /// The subcommand `bookings destination set`.
     struct Set: AsyncParsableCommand {
         static let ownFareNote =
-            "Flights with their own fare or tax keep that amount: change it with `bookings flight schedule`."
+            "Flights with their own fare or tax keep that amount, and a tariff overrides a destination's amounts. "
+            + "`bookings quote` and `bookings flight list` show the prices that are charged."
         static let configuration = CommandConfiguration(
             abstract: "Register a destination, or change its amounts or its time zone.",
             discussion: """

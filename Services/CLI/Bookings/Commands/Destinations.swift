@@ -20,7 +20,7 @@ struct Destinations: AsyncParsableCommand {
                 Installation.current.adopt(page)
                 destinations += page.destinations
             }
-            if !broker.json { Destinations.show(destinations) }
+            if !broker.json { Destinations.showWithNote(destinations) }
         }
     }
 
@@ -31,8 +31,13 @@ struct Destinations: AsyncParsableCommand {
         @OptionGroup var broker: Broker
 
         func run() async throws {
-            try await broker.ask(DestinationQuery(destination: name), to: name) { Destinations.show([$0]) }
+            try await broker.ask(DestinationQuery(destination: name), to: name) { Destinations.showWithNote([$0]) }
         }
+    }
+
+    private static func showWithNote(_ destinations: [Destination]) {
+        show(destinations)
+        if !destinations.isEmpty { Output.error.line(Set.ownFareNote) }
     }
 
     static func show(_ destinations: [Destination]) {

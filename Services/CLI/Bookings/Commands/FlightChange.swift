@@ -12,7 +12,7 @@ struct FlightChange {
     let before: Flight?
     let airports: FlightAirports
 
-    /// Prints the flight, what has changed, and for whom a mail is queued.
+    /// Prints the flight, its price, what has changed, and for whom a mail is queued.
     func write(_ queries: QueryClient) async {
         let output = Output.standard
         let id = command.flightID
@@ -26,6 +26,8 @@ struct FlightChange {
         if isMoved, let before { facts.add(["Before", .init(before.airports.origin.inWords(before.departsAt))]) }
         former.departsAt = departure
         terms.addDetails(at: airports, to: &facts)
+        let price = await queries.read(FlightQuery(flightID: id))?.totalPrice
+        facts.add(["Price", .init(price.map(Installation.amount) ?? "could not be looked up", .bold)])
         for change in terms.differences(from: former, at: airports) { facts.add(["Changed", .init(change)]) }
         facts.write(to: output, indent: 4)
         guard let before else { return }

@@ -18,11 +18,15 @@ struct FlightDetails: ParsableArguments {
         help: ArgumentHelp(
             "The arrival in the destination's time. If omitted, it moves with the departure.", valueName: "time"))
     var arrives: String?
-    @Option(help: ArgumentHelp("The flight's own fare, instead of the destination's.", valueName: "amount"))
+    @Option(
+        help: ArgumentHelp("The flight's own fare, instead of the tariff's or the destination's.", valueName: "amount"))
     var baseFare: TypedAmount?
-    @Option(help: ArgumentHelp("The flight's own tax, instead of the destination's.", valueName: "amount"))
+    @Option(
+        help: ArgumentHelp("The flight's own tax, instead of the tariff's or the destination's.", valueName: "amount"))
     var tax: TypedAmount?
-    @Option(help: ArgumentHelp("The flight's own pet fee, instead of the destination's.", valueName: "amount"))
+    @Option(
+        help: ArgumentHelp(
+            "The flight's own pet fee, instead of the tariff's or the destination's.", valueName: "amount"))
     var petTax: TypedAmount?
     @Option(
         help: ArgumentHelp(

@@ -12,8 +12,9 @@ extension Flights {
         static let configuration = CommandConfiguration(
             abstract: "List or search flights by departure, with their prices, free seats and status.",
             discussion: """
-                The price is for one passenger, including tax, without a pet or promotion. A departure is in the time \
-                of its origin, and an arrival in the time of its destination.
+                The price is that of the next seat, including tax, without a pet or promotion. With --seats, it is the \
+                price of each seat in a party of that size. A departure is in the time of its origin, and an arrival \
+                in the time of its destination.
 
                 Examples:
                   bookings flight list --origin Cali --destination Leticia \\
@@ -90,7 +91,10 @@ extension Flights {
             addNumber("HELD", NumberFormat.count) { $0.seatsHeld == 0 ? nil : $0.seatsHeld }
             addNumber("FREE", NumberFormat.count) { $0.seatsFree }
             addNumber("PRICE", Installation.amount) { $0.totalPrice }
-            add(.text("STATUS")) { $0.isSaleClosed ? "sale closed" : $0.status?.rawValue }
+            add(.text("STATUS")) { flight in
+                if flight.isSaleClosed { return "sale closed" }
+                return flight.awaitsPrice ? "no price yet" : flight.status?.rawValue
+            }
             var table = Table(columns)
             for row in rows { table.add(row) }
             return table

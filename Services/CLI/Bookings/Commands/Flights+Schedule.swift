@@ -14,7 +14,8 @@ extension Flights {
             discussion: """
                 A new flight needs --destination, --departs and --seats. For an existing flight, omitted values don't \
                 change. If the departure changes, the passengers are notified by e-mail, unless the new departure is \
-                in the past.
+                in the past. A new flight with an origin causes a warning if it would take the destination's fare or \
+                tax, although most flights of its route have their own.
 
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
                 a row has a problem. An implausible row causes a warning, which only --force accepts: otherwise a \
@@ -78,7 +79,8 @@ extension Flights {
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
             let registered = try await destinations(areRequired: needsZones)
             let before = try await stored(id, isRequired: needsZones)
-            let (details, originWarning) = try await details.withCheckedOrigin(before, among: registered, broker)
+            let (details, originWarning) = try await details.withCheckedOrigin(
+                before, to: destination ?? before?.destination, among: registered, broker)
             let airports = AirportZones(registered).airports(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
             let typedDeparture = try broker.validTime(departs, at: airports.origin, for: "departs_at")
@@ -91,6 +93,7 @@ extension Flights {
             if force { command.force = true }
             try await details.apply(to: &command, departure: departure, at: airports, broker)
             var warnings = originWarning + details.zoneWarnings(departs: departs, at: airports, among: registered)
+            if before == nil { warnings += try await fareWarnings(command.terms(after: nil), among: registered) }
             let needsForce =
                 before.map { $0.seatsTaken > 0 && command.needsForce(from: $0.departsAt, now: .now) } == true
             if departure < .now, departure != before?.departsAt, !(needsForce && force) {
@@ -109,6 +112,24 @@ extension Flights {
             try await broker.execute(command, to: destination) { queries in
                 await FlightChange(command: command, before: before, airports: airports).write(queries)
             }
+        }
+
+        /// Returns a warning if a new flight would lack the fare or the tax of its route.
+        private func fareWarnings(_ terms: SaleTerms, among registered: [Destination]) async throws -> [String] {
+            guard let destination = registered.first(where: { $0.destination == terms.destination }),
+                terms.baseFare == nil || terms.tax == nil
+            else { return [] }
+            let route = FlightRoute(terms)
+            let remarks = try await broker.withClient { client throws(ClientError) -> [TimetableRemark] in
+                let others = try await client.flights(on: [route], timeout: broker.timeout)[route] ?? []
+                let fares = RouteFares(others.map(\.terms), to: destination)
+                // Only a doubtful flight needs the pricing service.
+                if fares.warnings(about: terms, prices: nil).isEmpty { return [] }
+                let prices = await broker.queries(on: client).read(PricesQuery(flights: [PricedFlight(terms)]))
+                return fares.warnings(about: terms, prices: prices?.flights.first)
+            }
+            for note in remarks.filter(\.isNote) { Output.error.line("Note: " + note.sentence.printable) }
+            return remarks.filter { !$0.isNote }.map(\.sentence)
         }
 
         /// Whether a value that a new flight needs is omitted.

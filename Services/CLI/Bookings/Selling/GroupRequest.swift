@@ -71,6 +71,9 @@ extension Broker {
             group.show()
         }
         adviseFlight(to: destination, after: group.bookings.flatMap { $0.problems ?? [] })
+        if group.bookings.contains(where: { $0.reason == .noPromotion }) {
+            Output.error.line(FareOptions.fullPriceAdvice)
+        }
         guard let destination, group.bookings.contains(where: { $0.reason == .unknownDestination }) else { return }
         await suggestDestination(for: destination, by: client)
     }

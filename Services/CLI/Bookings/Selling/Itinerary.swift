@@ -22,6 +22,7 @@ struct Itinerary {
         if flight.status == .cancelled { throw TripProblem(code: .flightCancelled, message: message("is cancelled")) }
         if flight.status == .departed { throw TripProblem(code: .flightDeparted, message: message("has departed")) }
         if flight.hasSaleEnded { throw TripProblem(reply: .failed(.saleClosed, message("is no longer on sale"))) }
+        if flight.awaitsPrice { throw TripProblem(code: .saleClosed, message: message("has no price yet")) }
         throw TripProblem(code: .flightFull, message: message("has \(flight.availableSeats.counted("free seat"))"))
     }
 

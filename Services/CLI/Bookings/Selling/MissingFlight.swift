@@ -24,7 +24,7 @@ extension Broker {
         else { return }
         Output.error.line(
             "\(destination.printable) has flights, so by default a booking needs --flight, and the flight may have "
-                + "its own fare. \(Self.flightList(to: destination))")
+                + "another price. \(Self.flightList(to: destination))")
     }
 
     private static func flightList(to destination: String) -> String {

@@ -18,7 +18,7 @@ extension Request {
             try confirmation.confirm("Book these flights?", despite: warnings, broker)
             return requests
         }
-        let plan = try await quote(requests)
+        let plan = try await quote(requests, acceptsFullPrice: total != nil)
         if let total { try plan.require(total, isOfAll: isQuotedTrip) }
         if dryRun, broker.json { Output.standard.line(JSON.encode(plan)) }
         if dryRun || asksUser, !broker.json { plan.write() }
@@ -32,14 +32,24 @@ extension Request {
         return zip(requests, plan.bookings).map { $0.merging(["expected_total": .number($1.totalPrice)]) { $1 } }
     }
 
-    private func quote(_ fields: [Fields]) async throws -> SalePlan {
+    /// - Parameter acceptsFullPrice: whether the sale may take place where the tariff has no promotion. Otherwise the
+    ///   firm prices would drop the promotion unnoticed.
+    private func quote(_ fields: [Fields], acceptsFullPrice: Bool) async throws -> SalePlan {
         let requests = fields.compactMap { try? BookingRequest.read(JSON.encode($0)).valid }
         let queries = requests.map {
             QuoteRequest(
                 destination: $0.destination, hasPet: $0.hasPet, hasPromotion: $0.hasPromotion, flightID: $0.flightID)
         }
-        guard requests.count == fields.count, let quotes = try await queries.quotes(by: { try await broker.fetch($0) })
+        guard requests.count == fields.count,
+            let quotes = try await queries.asParty().quotes(by: { try await broker.fetch($0) })
         else { throw TripProblem(code: .unavailable, message: "There is no price for the bookings. Nothing was sent.") }
-        return SalePlan(requests, quotes)
+        let plan = SalePlan(requests, quotes)
+        guard !acceptsFullPrice, let full = quotes.first(where: { $0.reason == .noPromotion }) else { return plan }
+        let sale = full.flightID.map { "on \($0)" } ?? "to \(full.destination)"
+        let advice =
+            quotes.contains { $0.discount > 0 }
+            ? "To keep it on the other flights, accept the total of \(plan.formattedTotal) with --expected-total."
+            : FareOptions.fullPriceAdvice
+        throw TripProblem(code: "no_promotion", message: "There is no promotion \(sale). Nothing was sent. \(advice)")
     }
 }

@@ -9,9 +9,11 @@ import FoundationEssentials
 
 /// The options of `request` and `quote` that change the price.
 struct FareOptions: ParsableArguments {
+    static let fullPriceAdvice = "To book at the full price, omit --promotion."
+
     @Flag(help: "The passenger travels with a pet.")
     var pet = false
-    @Flag(help: "Apply the promotion: 10 % off the fare.")
+    @Flag(help: "Apply the promotion: the tariff's share of the fare, by default 10 %.")
     var promotion = false
 }
 
@@ -28,7 +30,7 @@ struct Request: AsyncParsableCommand {
             Repeating a request with the same --id creates no duplicate, and shows the current state. An \
             undeliverable address or flights that don't connect cause a warning: a terminal asks, and a script stops \
             unless it has --yes. A sale with several flights shows its total on a terminal, and takes place only at \
-            that total.
+            that total. On each flight, all passengers pay what the last of their seats costs.
 
             Examples:
               bookings request --name "Ana Gómez" --age 34 --email ana@example.com \\
@@ -132,6 +134,7 @@ struct Request: AsyncParsableCommand {
         case .answered(let booking) where !broker.json:
             await broker.queries(on: client).summary(of: booking).show()
             broker.adviseFlight(to: destinations.last, after: booking.outcome?.problems ?? [])
+            if booking.outcome?.reason == .noPromotion { Output.error.line(FareOptions.fullPriceAdvice) }
             if booking.outcome?.reason == .unknownDestination {
                 await broker.suggestDestination(for: destinations.last ?? "", by: client)
             }

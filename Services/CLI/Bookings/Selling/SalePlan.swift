@@ -33,6 +33,8 @@ struct SalePlan: Encodable {
         currency = quotes[0].currency
     }
 
+    var formattedTotal: String { amount(total) }
+
     /// Refuses the sale if its price differs from the expected amount.
     /// - Parameter isOfAll: whether the amount is the total of all bookings, instead of the price of each.
     func require(_ expected: Int, isOfAll: Bool) throws(TripProblem) {
@@ -50,7 +52,7 @@ struct SalePlan: Encodable {
             table.add(
                 [line.passengerName, line.flightID ?? "", line.destination, amount(line.totalPrice)].map { .init($0) })
         }
-        table.add(["Total", "", "", .init(amount(total), .bold)])
+        table.add(["Total", "", "", .init(formattedTotal, .bold)])
         table.write(to: .standard, indent: 2)
     }
 

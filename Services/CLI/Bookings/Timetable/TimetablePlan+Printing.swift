@@ -35,7 +35,7 @@ extension TimetablePlan {
             let row = JSONRow(
                 line: entry.location.line, sheet: entry.location.sheet, flightID: entry.flightID, status: entry.action,
                 before: entry.stored?.terms, after: entry.isChange ? entry.terms : nil,
-                totalPrice: entry.isChange ? price(entry.terms) : nil, remarks: entry.remarks.map(\.text),
+                totalPrice: entry.isChange ? entry.price : nil, remarks: entry.remarks.map(\.text),
                 brokenTrips: entry.reply?.brokenTrips, moreBrokenTrips: entry.reply?.moreBrokenTrips)
             Output.standard.line(JSON.encode(row))
         }
@@ -76,7 +76,7 @@ extension TimetablePlan {
         var table = Table([.text("NEW")] + headings + [.number("PRICE")])
         for entry in shown {
             let values = columns.map { Table.Cell(entry.cell($0)?.text ?? "") }
-            let total = Table.Cell(price(entry.terms).map(Installation.amount) ?? "")
+            let total = Table.Cell(entry.price.map(Installation.amount) ?? "unknown")
             table.add([Table.Cell(entry.flightID, .bold)] + values + [total])
         }
         table.write(to: .standard)
@@ -91,7 +91,7 @@ extension TimetablePlan {
             guard let before = entry.stored?.terms,
                 var lines = entry.terms?.differences(from: before, at: entry.airports)
             else { continue }
-            if let old = price(before), let new = price(entry.terms), old != new {
+            if let old = entry.stored?.totalPrice, let new = entry.price, old != new {
                 lines.append("price \(Installation.amount(old)) → \(Installation.amount(new))")
             }
             if entry.movedSeats > 0 { lines.append("moves \(entry.movedSeats.counted("passenger"))") }

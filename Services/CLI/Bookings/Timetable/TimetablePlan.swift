@@ -15,6 +15,8 @@ struct TimetablePlan {
         var action = Action.unchanged
         /// The problems of the row, the reason for skipping it, or warnings.
         var remarks: [TimetableRemark] = []
+        /// The prices of a new or changed flight; nil if they are unknown.
+        var prices: FlightPrices?
         /// The reply of booking-intake, once the row is applied.
         var reply: CommandReply?
 
@@ -38,12 +40,16 @@ struct TimetablePlan {
     /// The hints in the titles of each sheet.
     private var amountHints: [[String]: [AmountHint]] = [:]
 
-    init(_ file: TimetableFile, flights: [String: Flight], destinations: [Destination], force: Bool) {
+    /// - Parameter storedOrigins: the stored spellings of the origins in the file's ``TimetableFile/routes``.
+    init(
+        _ file: TimetableFile, flights: [String: Flight], destinations: [Destination],
+        storedOrigins: [FlightRoute: String] = [:], force: Bool
+    ) {
         fileWarnings = file.warnings
         self.destinations = Dictionary(destinations.map { ($0.destination, $0) }) { first, _ in first }
         zones = AirportZones(destinations)
         for titles in Set(file.rows.map(\.units.titles)) { amountHints[titles] = titles.compactMap(AmountHint.init) }
-        origins = TimetableOrigins(registered: destinations.map(\.destination))
+        origins = TimetableOrigins(registered: destinations.map(\.destination), stored: storedOrigins)
         var firstLocations: [String: RowLocation] = [:]
         for row in file.rows(identifiedAmong: flights) {
             var entry = compare(row, with: row.writtenIDs.compactMap { flights[$0] }.first, force: force)
@@ -68,13 +74,7 @@ struct TimetablePlan {
         }
     }
 
-    /// The price of a seat without a pet or promotion.
-    func price(_ terms: SaleTerms?) -> Int? {
-        guard let terms, let destination = destination(of: terms) else { return nil }
-        return (terms.baseFare ?? destination.baseFare) + (terms.tax ?? destination.tax)
-    }
-
-    private func destination(of terms: SaleTerms) -> Destination? { terms.destination.flatMap { destinations[$0] } }
+    func destination(of terms: SaleTerms) -> Destination? { terms.destination.flatMap { destinations[$0] } }
 
     func count(_ action: Action) -> Int { entries.count { $0.action == action } }
 
@@ -98,9 +98,9 @@ struct TimetablePlan {
         if force { command.force = true }
         var warnings = reader.warnings
         if case .set(let origin) = command.origin, origin != stored?.origin {
-            let (name, warning) = origins.check(origin)
+            let (name, warning) = origins.check(origin, to: row[.destination], replacing: stored?.origin)
             command.origin = .set(name)
-            if let warning, name != stored?.origin { warnings.append(warning) }
+            if let warning { warnings.append(warning) }
         }
         entry.command = command
         let (action, reasons) = decide(command, stored, status: row[.status] ?? "")
@@ -124,7 +124,9 @@ struct TimetablePlan {
     private mutating func airports(of row: TimetableFile.Row, _ stored: Flight?) -> FlightAirports {
         var origin = stored?.origin
         if let typed = row[.origin], typed != origin, row.cells[.origin] != origin {
-            origin = typed.isEmpty || typed.isPlaceholder ? nil : origins.check(typed).name
+            origin =
+                typed.isEmpty || typed.isPlaceholder
+                ? nil : origins.check(typed, to: row[.destination], replacing: origin).name
         }
         let keepsDestination = row.cells[.destination] == stored?.destination
         return zones.airports(from: origin, to: (keepsDestination ? nil : row[.destination]) ?? stored?.destination)
@@ -171,11 +173,19 @@ struct TimetablePlan {
     }
 }
 
+extension TimetableFile {
+    /// The routes of the rows that have an origin, as they are written.
+    var routes: Set<FlightRoute> {
+        Set(rows.map { FlightRoute(origin: $0[.origin], destination: $0[.destination]) })
+            .filter { $0.origin?.isEmpty == false }
+    }
+}
+
 extension Flight.Status {
     /// Reads the statuses of the export and of `flight list`, and their Spanish equivalents.
     fileprivate init?(cell: String) {
         switch cell.folded {
-        case "scheduled", "saleclosed", "programado", "ventacerrada": self = .scheduled
+        case "scheduled", "saleclosed", "nopriceyet", "programado", "ventacerrada": self = .scheduled
         case "departed", "salio", "despego": self = .departed
         case "cancelled", "canceled", "cancelado": self = .cancelled
         default: return nil

@@ -6,6 +6,8 @@ struct TimetableRemark: Error, Equatable {
     /// Whether the remark is only printed. Any other remark about a change must be accepted.
     var isNote = false
 
+    var sentence: String { text.prefix(1).uppercased() + text.dropFirst() + "." }
+
     init(_ text: String, kind: String? = nil) {
         self.text = text
         self.kind = kind ?? text

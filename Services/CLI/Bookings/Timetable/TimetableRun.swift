@@ -6,6 +6,9 @@ import CarameloContract
 /// Implements `bookings flight schedule --file`, which compares a timetable with the stored flights and sends the
 /// differences.
 struct TimetableRun {
+    /// Under a tariff, each reply waits for pricing, which prices all waiting flights together.
+    private static let maxCommandsInFlight = 500
+
     let options: TimetableOptions
     let isConfirmed: Bool
     let force: Bool
@@ -77,7 +80,14 @@ struct TimetableRun {
             case .failed(let reply): throw .unreadable(reply.reason)
             }
         }
-        var plan = TimetablePlan(file, flights: flights, destinations: list.destinations, force: force)
+        let origins = try await client.storedOrigins(
+            of: file.routes, registered: list.destinations.map(\.destination), timeout: broker.timeout)
+        var plan = TimetablePlan(
+            file, flights: flights, destinations: list.destinations, storedOrigins: origins, force: force)
+        if await !plan.fetchPrices(by: { await broker.queries(on: client).read($0) }) {
+            Output.error.line("The new prices could not be looked up. Under a tariff, they need the pricing service.")
+        }
+        plan.warnOfMissingFares(among: try await client.flights(on: plan.routesWithoutFares, timeout: broker.timeout))
         plan.warnOfDuplicates(among: try await storedFlights(in: plan.periodsOfNewDepartures, client))
         if isConfirmed, !options.movePassengers { plan.rejectMoves() }
         return plan
@@ -105,11 +115,13 @@ struct TimetableRun {
         do throws(ClientError) {
             for indices in plan.batches {
                 let commands = indices.compactMap { plan.entries[$0].changes }
-                let answers = try await client.askAll(commands, timeout: broker.options.commandTimeout)
+                let answers = try await client.askAll(
+                    commands, maxInFlight: Self.maxCommandsInFlight, timeout: broker.options.commandTimeout)
                 for (index, answer) in zip(indices, answers) { plan.entries[index].record(answer) }
             }
         } catch {
             Output.error.line("Some rows may have been applied. Run the command again to apply the remaining rows.")
+            if case .noAnswer = error { Output.error.line(Broker.waitForPricing) }
             throw error
         }
     }
@@ -126,30 +138,5 @@ struct TimetableRun {
         }
         if !force, !broker.canAsk, plan.hasChangesWithWarnings { options.append("--force") }
         return "Nothing has happened yet: add \(options.joined(separator: " and "))."
-    }
-}
-
-extension BookingClient {
-    private static let maxInFlight = 32
-
-    /// Sends messages concurrently, and returns the replies in the order of the messages.
-    fileprivate func askAll<Message: Answerable>(
-        _ messages: [Message], timeout: Duration
-    ) async throws(ClientError) -> [Answer<Message.Reply>] {
-        do {
-            return try await withThrowingTaskGroup(of: (index: Int, answer: Answer<Message.Reply>).self) { group in
-                var answers = [Answer<Message.Reply>?](repeating: nil, count: messages.count)
-                for (index, message) in messages.enumerated() {
-                    if index >= Self.maxInFlight, let done = try await group.next() {
-                        answers[done.index] = done.answer
-                    }
-                    group.addTask { (index, try await self.ask(message, timeout: timeout)) }
-                }
-                for try await done in group { answers[done.index] = done.answer }
-                return answers.compactMap { $0 }
-            }
-        } catch {
-            throw error as? ClientError ?? .closed
-        }
     }
 }

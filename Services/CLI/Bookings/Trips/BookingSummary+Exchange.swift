@@ -25,14 +25,21 @@ extension BookingSummary {
             hasPromotion: outcome?.hasPromotion ?? false, flightID: target?.flightID ?? details.flightID)
     }
 
-    /// The price of a replacement that keeps this booking's base fare and tax.
-    func price(hasPet: Bool, petTax: Int) -> Int {
-        FareAmounts(baseFare: outcome?.baseFare ?? 0, tax: outcome?.tax ?? 0, petTax: petTax)
-            .price(hasPet: hasPet, hasPromotion: outcome?.hasPromotion ?? false).total
+    /// The price of a replacement that keeps this booking's base fare, discount and tax.
+    /// - Parameter petTax: 0 without a pet.
+    func price(withPetTax petTax: Int) -> Int {
+        let discount = outcome?.discount ?? 0
+        return Price(baseFare: outcome?.baseFare ?? 0, discount: discount, tax: outcome?.tax ?? 0, petTax: petTax).total
     }
 }
 
 extension [BookingSummary] {
+    /// The queries for the prices of the replacements, which are sold together.
+    func quoteRequests(on target: Flight?, hasPet: Bool? = nil) -> [QuoteRequest] {
+        let freed = filter(\.isConfirmed).compactMap(\.details.flightID)
+        return map { $0.quote(on: target, hasPet: hasPet) }.asParty(replacingSeatsOn: freed)
+    }
+
     /// The ``BookingSummary/replacement(on:hasPet:)`` of each booking.
     func replacements(on target: Flight?, hasPet: Bool?) throws(TripProblem) -> [BookingRequest] {
         let requests = compactMap { $0.replacement(on: target, hasPet: hasPet) }
@@ -57,19 +64,5 @@ extension TripExchange {
             return Replacement(of: bookings[index].id, with: request)
         }
         self.init(requests: replacements)
-    }
-}
-
-extension [QuoteRequest] {
-    /// The reply to each query; nil if a reply is missing. Equal queries are sent once.
-    func quotes(by ask: (QuoteRequest) async throws -> Quote?) async rethrows -> [Quote]? {
-        var quotes: [Quote] = []
-        for query in self {
-            var quote = zip(self, quotes).first { $0.0 == query }?.1
-            if quote == nil { quote = try await ask(query) }
-            guard let quote else { return nil }
-            quotes.append(quote)
-        }
-        return quotes
     }
 }

@@ -13,7 +13,8 @@ extension Trips {
                 The old bookings are refunded, and the new bookings get new numbers. The exchange takes place only at \
                 the prices that the command has shown. Caramelo takes no payments: collect or refund the difference \
                 yourself. On the same flight, --pet and --no-pet keep the fare, so the difference is the pet fee. \
-                Otherwise a new booking has the pet and the promotion of the booking that it replaces.
+                Otherwise a new booking has the pet of the booking that it replaces, and today's promotion if that \
+                booking had one.
 
                 Without --leg, --to replaces the only leg on the route of the new flight, and --pet alone applies to \
                 all legs that have not been flown. A passenger who has lost a seat on a cancelled flight can be \
@@ -47,13 +48,16 @@ extension Trips {
                 let bookings = try selection.toExchange(to: target, hasPet: pet)
                 let requests = try bookings.replacements(on: target, hasPet: pet)
                 let keepsFare = zip(requests, bookings).allSatisfy { $0.flightID == $1.details.flightID }
-                let prices = try await prices(of: bookings, on: target, keepsFare: keepsFare)
+                let quotes = try await quotes(for: bookings, on: target)
+                let prices = zip(bookings, quotes).map { keepsFare ? $0.price(withPetTax: $1.petTax) : $1.totalPrice }
                 var plan = TripPlan(
                     trip: trip, bookings: bookings, verb: "Exchange", goal: "as requested", prices: prices)
                 let balance = Self.balance(plan.difference ?? 0)
                 let fare = keepsFare ? "the fare that was paid" : "today's fare"
                 let petNote = pet.map { "The new bookings are \($0 ? "with" : "without") a pet, at \(fare)." }
-                plan.notes = [target?.asNewFlight, petNote, balance].compactMap(\.self)
+                let losesPromotion = !keepsFare && quotes.contains { $0.reason == .noPromotion }
+                let promotionNote = losesPromotion ? "There is no promotion on the new flight." : nil
+                plan.notes = [target?.asNewFlight, petNote, promotionNote, balance].compactMap(\.self)
                 if bookings.contains(where: \.awaitsRebooking) { plan.notes.append(TripExchange.rebookingNote) }
                 if let target {
                     plan.warnings = Self.warnings(aboutExchanging: bookings, of: trip, for: target)
@@ -73,13 +77,10 @@ extension Trips {
             }
         }
 
-        private func prices(of bookings: [BookingSummary], on target: Flight?, keepsFare: Bool) async throws -> [Int] {
-            let queries = bookings.map { $0.quote(on: target, hasPet: pet) }
-            guard let quotes = try await queries.quotes(by: { try await broker.fetch($0) }) else {
-                throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
-            }
-            guard keepsFare else { return quotes.map(\.totalPrice) }
-            return bookings.indices.map { bookings[$0].price(hasPet: queries[$0].hasPet, petTax: quotes[$0].petTax) }
+        private func quotes(for bookings: [BookingSummary], on target: Flight?) async throws -> [Quote] {
+            let queries = bookings.quoteRequests(on: target, hasPet: pet)
+            if let quotes = try await queries.quotes(by: { try await broker.fetch($0) }) { return quotes }
+            throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
         }
 
         private static func warnings(

@@ -34,7 +34,7 @@ extension Trips {
                 let bookings = try selection.toMove(to: target)
                 var plan = TripPlan(trip: trip, bookings: bookings, verb: "Move", goal: "on \(target.flightID)")
                 plan.prices = try await options.broker.lookUp { queries in
-                    await bookings.map { $0.quote(on: target) }.quotes { await queries.read($0) }?.map(\.totalPrice)
+                    await bookings.quoteRequests(on: target).quotes { await queries.read($0) }?.map(\.totalPrice)
                 }
                 let isMissed = bookings.contains(where: trip.hasDeparted)
                 let hasLostSeats = bookings.contains(where: \.awaitsRebooking)

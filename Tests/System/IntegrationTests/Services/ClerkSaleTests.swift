@@ -61,7 +61,7 @@ struct ClerkSaleTests {
         try await withFlights { system in
             try await system.command("\(family) --flight OUT --flight BACK --id f")
             try await system.command(
-                "flight schedule LATE --origin Leticia --destination Cali --seats 5 --departs 2099-12-09T10:00")
+                "flight schedule LATE --origin Leticia --destination Cali --seats 5 --departs 2099-12-09T10:00 --yes")
             try await system.command("flight cancel OUT --move-to LATE --yes")
             for line in [
                 "trip show f", "status f.1", "flight passengers OUT", "flight passengers BACK", "flight cancel OUT",

@@ -16,6 +16,7 @@ enum ImportAdvice {
 
     static func rejected(_ reason: BookingOutcome.Reason, problems: [Problem] = []) -> String {
         if problems.contains(where: \.isMissingFlight) { return "enter a flight in the column flight_id" }
+        if reason == .noPromotion { return "to book at the full price, set has_promotion to no" }
         if reason.concernsFlight { return "choose another flight" }
         return switch reason {
         case .unknownDestination: "correct the destination, or register it (bookings destination set)"
@@ -27,5 +28,5 @@ enum ImportAdvice {
 
 extension BookingOutcome.Reason {
     /// Whether another flight would resolve the rejection.
-    var concernsFlight: Bool { concernsKnownFlight || self == .unknownFlight }
+    var concernsFlight: Bool { (concernsKnownFlight && self != .noPromotion) || self == .unknownFlight }
 }
