@@ -64,7 +64,8 @@ final class Answerer: Sendable {
             return .refusal(
                 Refusal(interpretation, destinations: destinations, currency: currency, wording: wording, topic: topic))
         }
-        let bases = try await services.fareBases(of: request, today: today(atOriginOf: request, in: list))
+        let price = request.price(among: destinations)
+        let bases = try await services.fareBases(of: price, today: today(at: price.origin, in: list))
         let facts = try await gather(request, bases, today: wording.today)
         var sentences = Sentences(wording: wording, facts: facts, currency: currency)
         guard var text = sentences.answer(request) else { throw .unreadable("a service has refused its query") }
@@ -83,10 +84,9 @@ final class Answerer: Sendable {
         return .answer(answer, sentences.facts)
     }
 
-    /// Returns today's date at the origin of a price request, or in the report time zone if the request has no origin.
-    private func today(atOriginOf request: Request, in list: DestinationList?) -> Day {
-        guard case .price(let price) = request else { return clock.day(of: .now) }
-        let origin = list?.destinations.first { $0.destination == price.origin }
+    /// Returns today's date at an origin, or in the report time zone if there is no origin.
+    private func today(at name: String?, in list: DestinationList?) -> Day {
+        let origin = list?.destinations.first { $0.destination == name }
         return clock.forAirport(in: origin?.timeZone).day(of: .now)
     }
 

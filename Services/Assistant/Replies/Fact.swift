@@ -27,10 +27,14 @@ struct Fact: Sendable {
     }
 
     /// Whether the reply has the code `not_found` or `unknown_destination`.
-    var isNotFound: Bool {
-        let code = (try? JSON.decode(CommandReply.self, from: reply))?.code
-        return code == .notFound || code == .unknownDestination
+    var isNotFound: Bool { [.notFound, .unknownDestination].contains(code) }
+
+    /// The destination of a quote that was refused because pricing has not priced the destination yet.
+    var unpricedPlace: String? {
+        if case .quote(let query) = query, code == .saleClosed { query.destination } else { nil }
     }
+
+    private var code: CommandReply.Code? { (try? JSON.decode(CommandReply.self, from: reply))?.code }
 
     /// The query for the next page of a list of flights, or nil if there is no further page.
     var nextPage: ServiceQuery? {

@@ -4,22 +4,27 @@ import CarameloLocking
 
 /// Collects the facts for an answer from the other services.
 final class FactFinder: Sendable {
+    private static let maxConcurrentQueries = 8
+
     private let client: QueryClient
     /// The cached list of destinations, and when it was fetched.
     private let cache = Locked<(fact: Fact, at: ContinuousClock.Instant)?>(nil)
 
     init(_ client: QueryClient) { self.client = client }
 
-    /// Sends several queries concurrently.
+    /// Sends several queries, up to ``maxConcurrentQueries`` at a time.
     func ask(_ queries: [ServiceQuery]) async throws(ClientError) -> [Fact] {
-        let results = await withTaskGroup { group in
-            for (index, query) in queries.enumerated() {
-                group.addTask { () async -> (Int, Result<Fact, ClientError>) in (index, await self.ask(query)) }
-            }
-            return await group.reduce(into: []) { $0.append($1) }
-        }
         var facts: [Fact] = []
-        for (_, result) in results.sorted(by: { $0.0 < $1.0 }) { facts.append(try result.get()) }
+        while facts.count < queries.count {
+            let batch = queries[facts.count...].prefix(Self.maxConcurrentQueries)
+            let results = await withTaskGroup { group in
+                for (index, query) in batch.enumerated() {
+                    group.addTask { () async -> (Int, Result<Fact, ClientError>) in (index, await self.ask(query)) }
+                }
+                return await group.reduce(into: []) { $0.append($1) }
+            }
+            for (_, result) in results.sorted(by: { $0.0 < $1.0 }) { facts.append(try result.get()) }
+        }
         return facts
     }
 
@@ -61,15 +66,16 @@ final class FactFinder: Sendable {
         return facts
     }
 
-    /// Returns the fare to quote for each destination of a price request, or an empty dictionary for other requests.
-    /// - Parameter today: the date at the request's origin, if the request has an origin.
-    func fareBases(of request: Request, today: Day) async throws(ClientError) -> [String: FareBasis] {
-        guard case .price(let price) = request else { return [:] }
-        var bases: [String: FareBasis] = [:]
-        for place in price.places {
+    /// Returns the fare to quote for each destination.
+    /// - Parameter today: the date at the origin, if there is an origin.
+    func fareBases(of price: Request.Price, today: Day) async throws(ClientError) -> [String: FareBasis] {
+        let searches = price.places.map { place in
             var query = FlightsQuery(destination: place, days: today...Period.end)
             query.origin = price.origin
-            let fact = try await ask(ServiceQuery.flights(query)).get()
+            return ServiceQuery.flights(query)
+        }
+        var bases: [String: FareBasis] = [:]
+        for (place, fact) in zip(price.places, try await ask(searches)) {
             bases[place] = FareBasis(price, fact.value(FlightList.self))
         }
         return bases

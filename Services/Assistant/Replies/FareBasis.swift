@@ -3,13 +3,13 @@ import CarameloLanguages
 
 /// The fare on which the quote for one destination is based.
 enum FareBasis: Sendable, Equatable {
-    /// The destination's fare, which applies to all upcoming flights.
+    /// The price of a sale without a flight, because the destination has no upcoming flights.
     case uniform
-    /// The destination's fare, although a flight may have another fare.
+    /// The price of a sale without a flight, because no flight with enough seats on sale was found.
     case standard
-    /// The destination's fare, because no flight from this origin has enough seats on sale.
+    /// The price of a sale without a flight, because no flight from this origin has enough seats on sale.
     case noFlight(origin: String)
-    /// The fare of the next flight that has enough seats on sale.
+    /// The price of the next flight that has enough seats on sale.
     case flight(Flight)
 
     /// - Parameter list: the first page of the route's flights; nil if the query was refused.
@@ -19,13 +19,12 @@ enum FareBasis: Sendable, Equatable {
             return
         }
         let flights = list.flights.filter { $0.status != .cancelled && $0.status != .departed }
-        let dependsOnFlight = price.origin != nil || flights.contains { $0.hasOwnFare || $0.petTax != nil }
-        if dependsOnFlight, let next = flights.first(where: { $0.canSell(seats: price.travellers) }) {
+        if let next = flights.first(where: { $0.canSell(seats: price.travellers) }) {
             self = .flight(next)
         } else if let origin = price.origin, list.next == nil {
             self = .noFlight(origin: origin)
         } else {
-            self = dependsOnFlight || list.next != nil ? .standard : .uniform
+            self = flights.isEmpty && list.next == nil ? .uniform : .standard
         }
     }
 
@@ -37,10 +36,31 @@ extension Wording {
     /// - Parameter bases: the fare basis of each destination.
     func fareNotes(_ request: Request, _ bases: [String: FareBasis]) -> [String] {
         switch request {
-        case .price(let price): price.places.compactMap { note(bases[$0] ?? .standard, to: $0) }
-        case .petTax, .destinations(.fares), .destinations(.cheapest), .destinations(.mostExpensive): [ownFareNote]
-        default: []
+        case .price(let price):
+            let isSplit =
+                price.travellers > BookingGroup.sizes.upperBound && bases.values.contains { $0.flightID != nil }
+            return price.places.compactMap { note(bases[$0] ?? .standard, to: $0) } + (isSplit ? [largePartyNote] : [])
+        case .petTax(let places): return places.compactMap { note(bases[$0] ?? .standard, to: $0) }
+        case .destinations: return listNotes(Array(bases.values))
+        default: return []
         }
+    }
+
+    private func listNotes(_ bases: [FareBasis]) -> [String] {
+        let nextFlights = localized(
+            "Where there are flights, the price is that of the next flight with a free seat. Others may differ.",
+            "Donde hay vuelos, el precio es el del próximo con cupo. Otros pueden variar.")
+        let omitted = localized(
+            "Destinations whose flights have no seat on sale are left out.",
+            "No se incluyen los destinos cuyos vuelos no tienen asientos en venta.")
+        return (bases.contains { $0.flightID != nil } ? [nextFlights] : [])
+            + (bases.contains(.standard) ? [omitted] : [])
+    }
+
+    private var largePartyNote: String {
+        localized(
+            "So many people are booked as several groups, whose prices may differ.",
+            "Tantas personas se reservan en varios grupos, cuyos precios pueden ser distintos.")
     }
 
     private var ownFareNote: String {

@@ -90,7 +90,7 @@ extension Sentences {
                 "\(name) departed \(when), with \(taken) of its \(seats) seats taken.",
                 "\(name) ya salió \(when), con \(taken) de sus \(seats) asientos ocupados.")
         default:
-            let room = availability(departure) + ownPrice(of: flight)
+            let room = availability(departure) + price(of: flight)
             return localized(
                 "\(name) leaves \(when); \(taken) of its \(seats) seats are taken\(room)",
                 "\(name) sale \(when); tiene \(taken) de sus \(seats) asientos ocupados\(room)")
@@ -107,12 +107,13 @@ extension Sentences {
         }
         if flight.availableSeats <= 0 { return held + localized(": it is full.", ": está lleno.") }
         if flight.hasSaleEnded { return held + localized(", but the sale has ended.", ", pero la venta ya cerró.") }
+        if flight.awaitsPrice { return held + localized(", but it has no price yet.", ", pero aún no tiene precio.") }
         let free = words.count(derive("seats_free \(flight.flightID)", flight.availableSeats, at: departure.index))
         return held + localized(", so there is room for \(free).", ", así que hay cupo para \(free).")
     }
 
-    private func ownPrice(of flight: Flight) -> String {
-        guard flight.hasOwnFare, let price = flight.totalPrice.map(money) else { return "" }
+    private func price(of flight: Flight) -> String {
+        guard flight.canSell(seats: 1), let price = flight.totalPrice.map(money) else { return "" }
         return localized(" A seat costs \(price) with taxes.", " Un asiento cuesta \(price) con impuestos.")
     }
 }

@@ -61,8 +61,8 @@ extension Sentences {
         if !raised.isEmpty || !promoted.isEmpty {
             texts.append(
                 localized(
-                    "Changing a destination's fare does not affect flights with their own fare.",
-                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia."))
+                    "Changing a destination's fare does not affect flights whose fare is their own or the tariff's.",
+                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia o del tarifario."))
         }
         return texts.isEmpty
             ? localized("I have no fare change to advise.", "No aconsejo ningún cambio de tarifa.")

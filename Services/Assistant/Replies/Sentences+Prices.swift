@@ -2,6 +2,13 @@ import CarameloContract
 import CarameloLanguages
 
 extension Sentences {
+    /// Names the destinations that have no price yet; nil if there are none.
+    var missingPrice: String? {
+        let places = Set(facts.compactMap(\.unpricedPlace)).sorted()
+        if places.isEmpty { return nil }
+        return localized("There is no price yet for ", "Todavía no hay precio para ") + truncatedList(places)
+    }
+
     mutating func prices(_ price: Request.Price) -> String? {
         let quotes = facts.compactMap { $0.value(Quote.self) }
         guard quotes.count == facts.count else { return nil }
@@ -29,6 +36,11 @@ extension Sentences {
         case .fare:
             let fare = money(last.baseFare)
             text = localized("The base fare is \(fare) a person. ", "La tarifa base es de \(fare) por persona. ")
+        }
+        if first.reason == .noPromotion {
+            let place = first.destination
+            text += localized(
+                "There is no promotion to \(place) for this sale. ", "No hay promoción a \(place) para esta venta. ")
         }
         if price.travellers == 1 { return text + quote(first) }
         text += localized("For each person: ", "Por persona: ") + quote(last)
@@ -65,39 +77,53 @@ extension Sentences {
         return price + parts.joined(separator: ", ") + "."
     }
 
-    func rates(_ destination: Destination) -> String {
+    func rates(_ quote: Quote) -> String {
         localized(
-            "For \(destination.destination) the fare is \(money(destination.baseFare)), the tax "
-                + "\(money(destination.tax)), and the tax on a pet \(money(destination.petTax)).",
-            "Para \(destination.destination) la tarifa es de \(money(destination.baseFare)), el impuesto de "
-                + "\(money(destination.tax)) y el impuesto por mascota de \(money(destination.petTax)).")
+            "For \(quote.destination) the fare is \(money(quote.baseFare)), the tax "
+                + "\(money(quote.tax)), and the tax on a pet \(money(quote.petTax)).",
+            "Para \(quote.destination) la tarifa es de \(money(quote.baseFare)), el impuesto de "
+                + "\(money(quote.tax)) y el impuesto por mascota de \(money(quote.petTax)).")
     }
 
-    mutating func list(_ result: Result<DestinationList>, _ listing: Request.Listing) -> String {
-        let sorted = result.value.destinations.sorted { $0.baseFare + $0.tax < $1.baseFare + $1.tax }
-        guard let first = sorted.first, let last = sorted.last else {
-            return localized("There are no destinations yet.", "Todavía no hay destinos.")
+    /// Lists the destinations, which are the first fact. The other facts are their quotes.
+    mutating func list(_ listing: Request.Listing) -> String? {
+        guard let names = facts.first?.value(DestinationList.self)?.destinations.map(\.destination) else { return nil }
+        if names.isEmpty { return localized("There are no destinations yet.", "Todavía no hay destinos.") }
+        if listing.needsPrices, names.count > Request.maxComparedPlaces {
+            return localized(
+                "There are too many destinations to compare. Ask for the price to one of them.",
+                "Hay demasiados destinos para compararlos. Pregunte por el precio a uno de ellos.")
         }
-        let start = localized("We fly to ", "Volamos a ")
+        if listing.needsPrices {
+            let quotes = facts.dropFirst().filter { $0.unpricedPlace == nil }.map { $0.value(Quote.self) }
+            if quotes.contains(nil) { return nil }
+            return [compare(quotes.compactMap(\.self), listing), missingPrice].compactMap(\.self).joined(separator: " ")
+        }
+        let list = localized("We fly to ", "Volamos a ") + truncatedList(names)
+        if listing == .names { return list }
+        let count = words.count(derive("destinations", names.count, at: 0))
+        return localized("Destinations: \(count). ", "Destinos: \(count). ") + list
+    }
+
+    private func compare(_ quotes: [Quote], _ listing: Request.Listing) -> String {
+        let sorted = quotes.sorted { $0.baseFare + $0.tax < $1.baseFare + $1.tax }
+        guard let first = sorted.first, let last = sorted.last else {
+            return localized("I find no seats on sale.", "No encuentro asientos en venta.")
+        }
         switch listing {
         case .cheapest: return localized("The cheapest is \(rate(first)).", "El más barato es \(rate(first)).")
         case .mostExpensive: return localized("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
-        case .names: return start + truncatedList(sorted.map(\.destination))
-        case .fares: return start + truncatedList(sorted.map(rate))
         case .petTaxes:
             let taxes = sorted.map { "\($0.destination) \(money($0.petTax))" }
             return localized("The tax on a pet: ", "El impuesto por mascota: ") + truncatedList(taxes)
-        case .count:
-            let count = words.count(derive("destinations", sorted.count, at: result.index))
-            return localized("Destinations: \(count). ", "Destinos: \(count). ") + start
-                + truncatedList(sorted.map(\.destination))
+        case .fares, .names, .count: return localized("We fly to ", "Volamos a ") + truncatedList(sorted.map(rate))
         }
     }
 
-    private func rate(_ destination: Destination) -> String {
-        let fare = money(destination.baseFare)
-        let tax = money(destination.tax)
-        return destination.destination + localized(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
+    private func rate(_ quote: Quote) -> String {
+        let fare = money(quote.baseFare)
+        let tax = money(quote.tax)
+        return quote.destination + localized(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
     }
 
     /// Joins the first 20 entries, mentions that there are others if so, and ends the sentence.

@@ -25,9 +25,9 @@ struct Sentences {
     mutating func answer(_ request: Request) -> String? {
         if facts.contains(where: \.isNotFound) { return notFound(request) }
         switch request {
-        case .price(let price): return prices(price)
-        case .petTax: return each(Destination.self) { $0.rates($1.value) }
-        case .destinations(let listing): return each(DestinationList.self) { $0.list($1, listing) }
+        case .price(let price): return missingPrice ?? prices(price)
+        case .petTax: return missingPrice ?? each(Quote.self) { $0.rates($1.value) }
+        case .destinations(let listing): return list(listing)
         case .flight: return each(Flight.self) { $0.flight($1) }
         case .flights(let flights): return self.flights(flights)
         case .booking(let id):

@@ -3,7 +3,6 @@ import CarameloContract
 /// A query to another service. There are no commands here, so a question can't change anything.
 enum ServiceQuery: Sendable {
     case quote(QuoteRequest)
-    case destination(DestinationQuery)
     case destinations
     case flight(FlightQuery)
     case flights(FlightsQuery)
@@ -18,7 +17,6 @@ enum ServiceQuery: Sendable {
     var message: (key: String, body: [UInt8]) {
         switch self {
         case .quote(let query): (RoutingKey.queryQuote, JSON.encode(query))
-        case .destination(let query): (RoutingKey.queryDestination, JSON.encode(query))
         case .destinations: (RoutingKey.queryDestinations, JSON.encode(DestinationsQuery()))
         case .flight(let query): (RoutingKey.queryFlight, JSON.encode(query))
         case .flights(let query): (RoutingKey.queryFlights, JSON.encode(query))

@@ -15,7 +15,7 @@ import Testing
             flightID: id, destination: "Cali", departsAt: departure, seats: 9, seatsTaken: 2, status: .scheduled)
         flight.origin = origin
         flight.baseFare = fare
-        flight.totalPrice = fare
+        flight.totalPrice = fare ?? 5_000
         flight.seatsHeld = held
         flight.seatsFree = 7 - held
         return flight
@@ -38,21 +38,29 @@ import Testing
         #expect(try sample.answer("Is flight F2 full?", json(closed)).text.hasSuffix("but the sale has ended."))
     }
 
-    @Test func aDestinationsFareIsQualifiedUnlessAllFlightsHaveIt() {
+    @Test func aPriceIsThatOfTheNextFlightOnSale() {
         func basis(_ flights: [Flight], from origin: String? = nil, next: String? = nil) -> FareBasis {
             let price = Request.Price(places: ["Cali"], origin: origin, travellers: 2)
             return FareBasis(price, FlightList(flights: flights, next: next))
         }
         let nearlyFull = flight("F1", fare: 100, held: 6)
         let plain = flight("F2", from: "Bogotá")
-        #expect(basis([plain]) == .uniform)
-        #expect(basis([plain], next: "1 F2") == .standard)
+        var unpriced = flight("F0")
+        unpriced.totalPrice = nil
+        #expect(basis([]) == .uniform)
+        #expect(basis([unpriced, plain]).flightID == "F2")
         #expect(basis([nearlyFull]) == .standard)
         #expect(basis([nearlyFull, plain]).flightID == "F2")
         #expect(basis([plain], from: "Bogotá").flightID == "F2")
         #expect(basis([], from: "Leticia") == .noFlight(origin: "Leticia"))
-        #expect(
-            sample.wording(.english).fareNotes(.destinations(.cheapest), [:]) == ["A flight may have its own fare."])
+    }
+
+    @Test func aFlightWithoutAPriceHasNoRoom() throws {
+        var unpriced = flight("F1")
+        unpriced.totalPrice = nil
+        #expect(try sample.answer("Is flight F1 full?", json(unpriced)).text.hasSuffix("but it has no price yet."))
+        let refusal = json(CommandReply.failed(.saleClosed, "unpriced"))
+        #expect(try sample.answer("How much is a flight to Cali?", refusal).text == "There is no price yet for Cali.")
     }
 
     @Test func aFollowUpKeepsTheOrigin() {
