@@ -443,6 +443,64 @@ queryRevenueAnswer:
     amqp: {messageType: query.revenue.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
   x-internal: true
+tariffSetAnswer:
+  name: tariff.set.answer
+  title: Reply to tariff.set
+  summary: Sent to the `reply_to` queue of `tariff.set`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/tariff.set.answer.json}
+  bindings:
+    amqp: {messageType: tariff.set.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+queryTariffAnswer:
+  name: query.tariff.answer
+  title: Reply to query.tariff
+  summary: Sent to the `reply_to` queue of `query.tariff`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff.answer.json}
+  bindings:
+    amqp: {messageType: query.tariff.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+queryTariffRevisionAnswer:
+  name: query.tariff_revision.answer
+  title: Reply to query.tariff_revision
+  summary: Sent to the `reply_to` queue of `query.tariff_revision`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff_revision.answer.json}
+  bindings:
+    amqp: {messageType: query.tariff_revision.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
+queryTariffPreviewAnswer:
+  name: query.tariff_preview.answer
+  title: Reply to query.tariff_preview
+  summary: Sent to the `reply_to` queue of `query.tariff_preview`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff_preview.answer.json}
+  bindings:
+    amqp: {messageType: query.tariff_preview.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
+queryPricesAnswer:
+  name: query.prices.answer
+  title: Reply to query.prices
+  summary: Sent to the `reply_to` queue of `query.prices`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.prices.answer.json}
+  bindings:
+    amqp: {messageType: query.prices.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
 deadLetterListAnswer:
   name: dead-letter.list.answer
   title: Reply to dead-letter.list

@@ -62,29 +62,30 @@ info:
     outcome, and its id remains unused.
 
     **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
-    order. The same applies to commands that set the same flight or destination. If a booking's request is still queued
-    or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events can arrive in
-    any order; the field `change` identifies the latest version of a booking.
+    order. The same applies to commands that set the tariff, or the same flight or destination. If a booking's request is
+    still queued or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events
+    can arrive in any order; the field `change` identifies the latest version of a booking.
 
     A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
 
     | code | meaning | in replies to |
     |---|---|---|
     | `invalid_request` | A field is invalid or unknown. `problems` describes the error in each field. | all |
-    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `customer.forget`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
+    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `customer.forget`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `query.tariff_revision`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
     | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
-    | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote` |
+    | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote`, `query.prices` |
     | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
     | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
     | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
     | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
     | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change`, `trip.cancel`, `trip.exchange` |
-    | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold`, `trip.change` |
+    | `sale_closed` | The flight's `sale_ends_at` has passed, or the flight or destination has no price yet. | `booking.change`, `seats.hold`, `query.quote`, `trip.change` |
     | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold`, `trip.change` |
     | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change`, `trip.change` |
     | `too_many_holds` | The publisher would hold more than `HOLD_MAX_SEATS` seats. | `seats.hold` |
     | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
     | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
+    | `tariff_changed` | The stored tariff is not the revision in `replaces`. Get it with `query.tariff`, and edit it again. | `tariff.set`, `query.tariff_preview` |
     | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group or exchange. | `booking.request`, `booking.group`, `booking.record`, `seats.hold`, `trip.exchange` |
     | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.exchange` |
     | `not_understood` | No query answers the question. `suggestions` lists questions that can be answered. | `query.ask` |
@@ -176,6 +177,14 @@ channels:
   querySales: {$ref: channels.yaml#/querySales}
   queryOwnSales: {$ref: channels.yaml#/queryOwnSales}
   queryRevenue: {$ref: channels.yaml#/queryRevenue}
+  tariffSet: {$ref: channels.yaml#/tariffSet}
+  queryTariff: {$ref: channels.yaml#/queryTariff}
+  queryTariffRevision: {$ref: channels.yaml#/queryTariffRevision}
+  queryTariffPreview: {$ref: channels.yaml#/queryTariffPreview}
+  queryPrices: {$ref: channels.yaml#/queryPrices}
+  tariffOffers: {$ref: channels.yaml#/tariffOffers}
+  tariffSteps: {$ref: channels.yaml#/tariffSteps}
+  tariffComparison: {$ref: channels.yaml#/tariffComparison}
   bookingAccepted: {$ref: channels.yaml#/bookingAccepted}
   bookingPriced: {$ref: channels.yaml#/bookingPriced}
   bookingRecorded: {$ref: channels.yaml#/bookingRecorded}
@@ -267,7 +276,8 @@ operations:
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
       has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
-      found only if the query names that destination.
+      found only if the query names that destination. With `seats`, `total_price` is the price of one seat in
+      a party of that size.
 
       If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
       `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
@@ -467,8 +477,9 @@ operations:
       | `flight_cancelled` | names a flight that was cancelled |
       | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
-      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
+      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold; or has no price yet |
       | `flight_full` | names a flight without a free seat |
+      | `no_promotion` | claims a promotion of 0 %, and has no `expected_total` that accepts the full price |
       | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
       | `group` | belongs to a group in which another request cannot be booked |
     messages:
@@ -506,8 +517,9 @@ operations:
       | `flight_cancelled` | names a flight that was cancelled |
       | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
-      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
+      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold; or has no price yet |
       | `flight_full` | names a flight without a free seat |
+      | `no_promotion` | claims a promotion of 0 %, and has no `expected_total` that accepts the full price |
       | `price_changed` | would cost `current_total`: not its `expected_total`, or more than its hold |
       | `group` | belongs to a group in which another request cannot be booked |
     messages:
@@ -620,7 +632,7 @@ operations:
       The flight cannot be changed after departure. A new flight must have the same destination and, if both
       flights have an origin, the same origin. With a publisher's name in the key, the change is also refused
       with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
-      its own fare and the new fare and tax exceed the booking's.
+      an amount of its own or from the tariff, and the new fare, tax and pet tax exceed the booking's.
 
       To change a field that affects the price, use `trip.exchange`. `passenger_age`, `destination`, `has_pet`
       and `has_promotion` are accepted here only if they equal the booking's values. The reply has
@@ -709,7 +721,8 @@ operations:
     description: |-
       A new destination needs `base_fare`, `tax` and `pet_tax`. For a registered destination, an omitted field
       keeps its value. `time_zone` also applies to an origin of the same name. Every request that is accepted
-      after the reply `{"ok": true}` uses the new fare and taxes.
+      after the reply `{"ok": true}` uses the new fare and taxes. While the tariff has rules, that reply waits
+      until pricing has priced the destination's flights.
 
       A command with the `message_id` and contents of one that was applied in the last 30 days has no effect,
       and the reply has `"repeated": true`. The reply has `"superseded": true`, and nothing changes, if
@@ -739,7 +752,9 @@ operations:
       reply lists the groups whose flights the new times put out of order, in `broken_trips`.
 
       `message_id` and `revision` work as in `destination.set`. Every request that is accepted after the reply
-      `{"ok": true}` uses the new values. The command is refused in these cases:
+      `{"ok": true}` uses the new values. While the tariff has rules, that reply waits until pricing has
+      priced the flight. Until then, the flight keeps its former price, and a new flight is `sale_closed`.
+      The command is refused in these cases:
 
       - `invalid_request`: a field is `null` in place of a stored value, or a new flight lacks a field.
       - `seats_below_taken`: the flight would have fewer seats than are taken or held.
@@ -957,9 +972,10 @@ operations:
     channel: {$ref: '#/channels/queryQuote'}
     summary: Get the price of a booking without making it.
     description: |-
-      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
-      price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
-      destination gets `unknown_destination`.
+      The quote has the present price. If the query has a `flight_id`, the reply has the price of one seat in a
+      party of `seats` on that flight, repeats the id, and includes a `reason` if the party cannot be booked
+      now. An unregistered destination gets `unknown_destination`. A flight or destination that has no price
+      yet gets the refusal `sale_closed`.
     messages:
     - {$ref: '#/channels/queryQuote/messages/queryQuote'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -973,9 +989,10 @@ operations:
     channel: {$ref: '#/channels/queryOwnQuote'}
     summary: Get the price of a booking without making it. Acts for one publisher.
     description: |-
-      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
-      price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
-      destination gets `unknown_destination`.
+      The quote has the present price. If the query has a `flight_id`, the reply has the price of one seat in a
+      party of `seats` on that flight, repeats the id, and includes a `reason` if the party cannot be booked
+      now. An unregistered destination gets `unknown_destination`. A flight or destination that has no price
+      yet gets the refusal `sale_closed`.
     messages:
     - {$ref: '#/channels/queryOwnQuote/messages/queryQuote'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -988,7 +1005,9 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryDestination'}
     summary: Get the current fare and taxes of a destination.
-    description: An unregistered destination gets `not_found`.
+    description: |-
+      A flight's own amounts and the tariff override these amounts; `query.quote` has the price that is
+      charged. An unregistered destination gets `not_found`.
     messages:
     - {$ref: '#/channels/queryDestination/messages/queryDestination'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1001,7 +1020,9 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnDestination'}
     summary: Get the current fare and taxes of a destination. Acts for one publisher.
-    description: An unregistered destination gets `not_found`.
+    description: |-
+      A flight's own amounts and the tariff override these amounts; `query.quote` has the price that is
+      charged. An unregistered destination gets `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnDestination/messages/queryDestination'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1074,7 +1095,8 @@ operations:
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
       `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
       has no origin with a zone. Flights are sorted by departure time. Flights to a destination for tests are
-      found only if the query names that destination.
+      found only if the query names that destination. With `seats`, `total_price` is the price of one seat in
+      a party of that size.
 
       If no place has the exact name in `origin` or `destination`, letter case and accents are ignored, so
       `malaga` finds `Málaga`. If several places then match, nothing is found. Use the reply's spelling in
@@ -1120,7 +1142,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryAdvice'}
     summary: Get recommendations for candy purchases and fare changes.
-    description: No recommendation is applied automatically. Use `destination.set` to change a fare.
+    description: No recommendation is applied automatically. Use `tariff.set` to change prices.
     messages:
     - {$ref: '#/channels/queryAdvice/messages/queryAdvice'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1353,6 +1375,51 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/querySalesAnswer'}
+  receiveTariffSet:
+    action: receive
+    channel: {$ref: '#/channels/tariffSet'}
+    summary: Replace the rules by which seats are priced.
+    description: |-
+      A rule has a unique `name`, any conditions, and at least one effect. It matches a sale if all of its
+      conditions hold. A sale without a flight matches only rules whose conditions are `destination`,
+      `sold_from` or `sold_until`. A destination for tests matches only rules that name it.
+
+      1. Each amount is the flight's own, else that of the last matching rule that has it, else the
+         destination's. `tax_percent` and `promotion` are those of the last matching rule that has them, else
+         0 and 10.
+      2. The `percent` of all matching rules are added, and the sum is kept between −90 and 900. Unless it is
+         0, the fare changes by it, and is rounded half up to a multiple of `round_to`.
+      3. `tax_percent` of that fare is added to the tax, and the promotion deducts `promotion` per cent of
+         that fare. Both are rounded half up. No amount exceeds 10^15.
+
+      The reply has the new `revision`. It arrives when pricing has priced all flights, also if the command is
+      repeated; until then, a flight may have its former price. `message_id` works as in `destination.set`.
+      The command is refused in these cases:
+
+      - `invalid_request`: a rule is invalid, has an empty range, or names a place that is neither a
+        destination nor a flight's origin; or the rules have more than 20 different values of `load_above`.
+      - `tariff_changed`: `replaces` is not the stored revision.
+    messages:
+    - {$ref: '#/channels/tariffSet/messages/tariffSet'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tariffSetAnswer'}
+  receiveQueryTariff:
+    action: receive
+    channel: {$ref: '#/channels/queryTariff'}
+    summary: Get the rules by which seats are priced.
+    description: An installation whose tariff has never been set has revision 0, and no rules.
+    messages:
+    - {$ref: '#/channels/queryTariff/messages/queryTariff'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryTariffAnswer'}
   sendBookingAccepted:
     action: send
     channel: {$ref: '#/channels/bookingAccepted'}

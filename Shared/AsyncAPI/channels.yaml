@@ -428,6 +428,60 @@ queryRevenue:
     queryRevenue: {$ref: requests.yaml#/queryRevenue}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+tariffSet:
+  address: tariff.set
+  description: Replace the rules by which seats are priced.
+  messages:
+    tariffSet: {$ref: requests.yaml#/tariffSet}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryTariff:
+  address: query.tariff
+  description: Get the rules by which seats are priced.
+  messages:
+    queryTariff: {$ref: requests.yaml#/queryTariff}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryTariffRevision:
+  address: query.tariff_revision
+  description: Get a current or former tariff with its author.
+  messages:
+    queryTariffRevision: {$ref: requests.yaml#/queryTariffRevision}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+queryTariffPreview:
+  address: query.tariff_preview
+  description: Find out which prices a tariff would change.
+  messages:
+    queryTariffPreview: {$ref: requests.yaml#/queryTariffPreview}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+queryPrices:
+  address: query.prices
+  description: Get the price steps of stored or planned flights.
+  messages:
+    queryPrices: {$ref: requests.yaml#/queryPrices}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+tariffOffers:
+  address: tariff.offers
+  description: 'From booking-intake to pricing: compute the offers of flights.'
+  messages:
+    tariffOffers: {$ref: events.yaml#/tariffOffers}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+tariffSteps:
+  address: tariff.steps
+  description: 'From booking-intake to pricing: `query.prices`, with the tariff and the destinations'' amounts.'
+  messages:
+    tariffSteps: {$ref: events.yaml#/tariffSteps}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+tariffComparison:
+  address: tariff.comparison
+  description: 'From booking-intake to pricing: `query.tariff_preview`, with the tariff and a page of flights.'
+  messages:
+    tariffComparison: {$ref: events.yaml#/tariffComparison}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 bookingAccepted:
   address: booking.accepted
   description: A request was stored and is pending.
@@ -789,6 +843,11 @@ replies:
     queryTripAnswer: {$ref: answers.yaml#/queryTripAnswer}
     querySalesAnswer: {$ref: answers.yaml#/querySalesAnswer}
     queryRevenueAnswer: {$ref: answers.yaml#/queryRevenueAnswer}
+    tariffSetAnswer: {$ref: answers.yaml#/tariffSetAnswer}
+    queryTariffAnswer: {$ref: answers.yaml#/queryTariffAnswer}
+    queryTariffRevisionAnswer: {$ref: answers.yaml#/queryTariffRevisionAnswer}
+    queryTariffPreviewAnswer: {$ref: answers.yaml#/queryTariffPreviewAnswer}
+    queryPricesAnswer: {$ref: answers.yaml#/queryPricesAnswer}
     deadLetterListAnswer: {$ref: answers.yaml#/deadLetterListAnswer}
     deadLetterSummaryAnswer: {$ref: answers.yaml#/deadLetterSummaryAnswer}
     deadLetterShowAnswer: {$ref: answers.yaml#/deadLetterShowAnswer}

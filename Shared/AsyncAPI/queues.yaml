@@ -105,7 +105,7 @@ bookingIntakeRecordsQueue:
     bookingRecord: {$ref: requests.yaml#/bookingRecord}
 bookingIntakeChangesQueue:
   address: booking-intake.changes
-  description: Changes to destinations and flights.
+  description: Changes to destinations, flights and the tariff.
   bindings:
     amqp:
       is: queue
@@ -117,10 +117,11 @@ bookingIntakeChangesQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [destination.set, flight.schedule]
+      routingKeys: [destination.set, flight.schedule, tariff.set]
   messages:
     destinationSet: {$ref: requests.yaml#/destinationSet}
     flightSchedule: {$ref: requests.yaml#/flightSchedule}
+    tariffSet: {$ref: requests.yaml#/tariffSet}
 bookingIntakeQueriesQueue:
   address: booking-intake.queries
   description: Queries that the database answers. Messages expire after 30 s.
@@ -136,7 +137,7 @@ bookingIntakeQueriesQueue:
     bindings:
     - exchange: bookings
       routingKeys: [query.booking, query.quote, query.quote.*, query.destination, query.destination.*, query.destinations,
-        query.destinations.*, query.flight, query.flight.*, query.customer, query.settled]
+        query.destinations.*, query.flight, query.flight.*, query.customer, query.settled, query.tariff]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryQuote: {$ref: requests.yaml#/queryQuote}
@@ -145,6 +146,7 @@ bookingIntakeQueriesQueue:
     queryFlight: {$ref: requests.yaml#/queryFlight}
     queryCustomer: {$ref: requests.yaml#/queryCustomer}
     querySettled: {$ref: requests.yaml#/querySettled}
+    queryTariff: {$ref: requests.yaml#/queryTariff}
 bookingIntakeAftersalesQueue:
   address: booking-intake.aftersales
   description: Commands about existing bookings, flight cancellations and erasures, in order.
@@ -188,7 +190,7 @@ bookingIntakeAftersalesQueriesQueue:
     bindings:
     - exchange: bookings
       routingKeys: [query.booking.*, query.alike, query.alike.*, query.passengers, query.changes, query.comments, query.opinions,
-        query.trip, query.trip.*]
+        query.trip, query.trip.*, query.tariff_revision]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryAlike: {$ref: requests.yaml#/queryAlike}
@@ -197,6 +199,7 @@ bookingIntakeAftersalesQueriesQueue:
     queryComments: {$ref: requests.yaml#/queryComments}
     queryOpinions: {$ref: requests.yaml#/queryOpinions}
     queryTrip: {$ref: requests.yaml#/queryTrip}
+    queryTariffRevision: {$ref: requests.yaml#/queryTariffRevision}
 bookingIntakeSearchesQueue:
   address: booking-intake.searches
   description: Booking searches and history queries. Messages expire after 30 s.
@@ -211,12 +214,15 @@ bookingIntakeSearchesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.find, query.history, query.history.*, query.sales, query.sales.*, query.revenue]
+      routingKeys: [query.find, query.history, query.history.*, query.sales, query.sales.*, query.revenue, query.tariff_preview,
+        query.prices]
   messages:
     queryFind: {$ref: requests.yaml#/queryFind}
     queryHistory: {$ref: requests.yaml#/queryHistory}
     querySales: {$ref: requests.yaml#/querySales}
     queryRevenue: {$ref: requests.yaml#/queryRevenue}
+    queryTariffPreview: {$ref: requests.yaml#/queryTariffPreview}
+    queryPrices: {$ref: requests.yaml#/queryPrices}
 bookingIntakeMailsQueue:
   address: booking-intake.mails
   description: The delivery results of mails.
@@ -300,7 +306,7 @@ pricingBookingsQueue:
     bookingAccepted: {$ref: events.yaml#/bookingAccepted}
 pricingQuotesQueue:
   address: pricing.quotes
-  description: Quotes. Messages expire after 30 s.
+  description: Quotes, and the queries that apply the tariff. Messages expire after 30 s.
   bindings:
     amqp:
       is: queue
@@ -312,8 +318,11 @@ pricingQuotesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [quote.fared]
+      routingKeys: [tariff.offers, tariff.steps, tariff.comparison, quote.fared]
   messages:
+    tariffOffers: {$ref: events.yaml#/tariffOffers}
+    tariffSteps: {$ref: events.yaml#/tariffSteps}
+    tariffComparison: {$ref: events.yaml#/tariffComparison}
     quoteFared: {$ref: events.yaml#/quoteFared}
 candyAccountingOutcomesQueue:
   address: candy-accounting.confirmed

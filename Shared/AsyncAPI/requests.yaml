@@ -443,6 +443,64 @@ queryRevenue:
     amqp: {messageType: query.revenue, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
   x-internal: true
+tariffSet:
+  name: tariff.set
+  title: Tariff
+  summary: Replace the rules by which seats are priced.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/tariff.set.json}
+  bindings:
+    amqp: {messageType: tariff.set, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+queryTariff:
+  name: query.tariff
+  title: Tariff query
+  summary: Get the rules by which seats are priced.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff.json}
+  bindings:
+    amqp: {messageType: query.tariff, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+queryTariffRevision:
+  name: query.tariff_revision
+  title: Tariff revision query
+  summary: Get a current or former tariff with its author.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff_revision.json}
+  bindings:
+    amqp: {messageType: query.tariff_revision, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+queryTariffPreview:
+  name: query.tariff_preview
+  title: Tariff preview query
+  summary: Find out which prices a tariff would change.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.tariff_preview.json}
+  bindings:
+    amqp: {messageType: query.tariff_preview, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+queryPrices:
+  name: query.prices
+  title: Price step query
+  summary: Get the price steps of stored or planned flights.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.prices.json}
+  bindings:
+    amqp: {messageType: query.prices, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
 deadLetterList:
   name: dead-letter.list
   title: Dead letter list

@@ -13,9 +13,9 @@ TEXTS = (ROOT / "docs/integrating/texts.md").read_text(encoding="utf-8")
 COMMON = CONTRACT.files["schemas/common.json"]["$defs"]
 LETTER_HEADERS = CONTRACT.files["schemas/dead-letter.headers.json"]["properties"]
 # Customers never see these codes, so the page of texts names them without a text.
-OPERATOR_CODES = {"seats_below_taken", "seats_taken", "wrong_state"}
-# A quote's `reason` is about the flight. It can be any reason for a rejection except these.
-NOT_ABOUT_THE_FLIGHT = {"invalid_request", "expired", "unknown_destination", "hold_used", "price_changed", "group"}
+OPERATOR_CODES = {"seats_below_taken", "seats_taken", "tariff_changed", "wrong_state"}
+# A quote's `reason` can be any reason for a rejection except these.
+NOT_IN_A_QUOTE = {"invalid_request", "expired", "unknown_destination", "hold_used", "price_changed", "group"}
 # Other enumerations: the Swift file in Shared/Contract, the type, the schema, and the field or definition.
 ENUMERATIONS = [
     ("Commands/Comments", "Sentiment", "query.comments", "sentiment"),
@@ -29,6 +29,7 @@ ENUMERATIONS = [
     ("Queries/Lists", "Status", "common", "booking_status"),
     ("Queries/Flight", "Status", "common", "status"),
     ("Queries/ReportUnit", "ReportUnit", "query.report", "by"),
+    ("Tariff/TariffRule", "Weekday", "tariff.set", "weekdays"),
 ]
 
 
@@ -62,7 +63,7 @@ def test_reasons_for_rejections():
     reasons = cases("Events/BookingOutcome+Reason", "Reason") - {"exchanged"}
     assert _listed("common", "reason") == reasons
     assert _listed("booking.rejected", "reason") == reasons
-    assert _listed("query.quote.answer", "reason") == reasons - NOT_ABOUT_THE_FLIGHT
+    assert _listed("query.quote.answer", "reason") == reasons - NOT_IN_A_QUOTE
     assert _first_column(CONTRACT.document["operations"]["receiveBookingRequest"]["description"]) == reasons
     assert _first_column(TEXTS, "## Why a booking was rejected") == reasons
 

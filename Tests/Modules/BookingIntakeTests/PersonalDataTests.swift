@@ -46,7 +46,7 @@ struct PersonalDataTests {
         "lineage": "history path",
         "logins": "name",
         "mails": "id reason mail",
-        "offer_askers": "subject reply_to correlation_id type reply",
+        "offer_askers": "subject reply_to correlation_id traceparent type reply",
         "offers": "subject periods",
         "outdated_offers": "subject",
         "refused_events": "exchange routing_key event_id properties",

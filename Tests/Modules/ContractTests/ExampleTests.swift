@@ -16,6 +16,10 @@ import Testing
         "query.health.answer": ServiceHealth.self,
         "query.report.answer": Report.self, "booking.rejected": BookingOutcome.self,
         "flight.cancel.answer": CommandReply.self, "query.flights.answer": FlightList.self,
+        "booking.accepted": BookingAccepted.self, "query.tariff.answer": Tariff.self,
+        "query.tariff_revision.answer": TariffRevision.self, "query.tariff_preview.answer": TariffPreview.self,
+        "query.prices.answer": PriceList.self, "tariff.offers": PricingTask.self, "tariff.steps": PricingTask.self,
+        "tariff.comparison": PricingTask.self,
     ]
 
     @Test("each published example survives decoding and encoding", arguments: types.keys)

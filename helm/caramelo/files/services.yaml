@@ -14,9 +14,10 @@ booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
            booking-intake.holds, booking-intake.mails, booking-intake.lists]
   servers: [postgresql]
+  # Once the tariff has rules, a replica opens one more connection to RabbitMQ.
   connections: {rabbitmq: 23, postgresql: 7}
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
-              loyalty.awarded, mail.requested, quote.fared,
+              loyalty.awarded, mail.requested, quote.fared, tariff.comparison, tariff.offers, tariff.steps,
               # The events of other services, after a listener has refused them.
               booking.priced, candy.accounted, dead-letter.group.opened]
   exchanges: [amq.default, booking_notifications, customer_events, dead-letters, event_bundles, retry.*]
@@ -40,8 +41,8 @@ stats:
   publishes: [booking.resend, dead-letter.list, figures.replay, query.ask, query.booking, query.changes, query.comments,
               query.find, query.flight, query.flights, query.health.assistant, query.health.booking-intake,
               query.health.candy-accounting, query.health.dead-letter, query.health.notifier, query.health.pricing,
-              query.health.stats, query.history, query.opinions, query.passengers, query.revenue, query.sales,
-              query.settled, query.trip]
+              query.health.stats, query.history, query.opinions, query.passengers, query.prices, query.revenue,
+              query.sales, query.settled, query.trip]
   exchanges: [amq.default, dead-letters, retry.*]
 notifier:
   queues: [notifier.settled, notifier.changed, notifier.resends, notifier.welcomes]

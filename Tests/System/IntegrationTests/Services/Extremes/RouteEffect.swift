@@ -25,6 +25,7 @@ enum RouteEffect {
         case "booking.change", "trip.change": .rows("booking_changes")
         case "booking.comment": .rows("comments")
         case "destination.set", "flight.schedule": .rows("changes")
+        case "tariff.set": .rows("tariffs")
         case "flight.cancel": .rows("flights WHERE cancelled_at IS NOT NULL")
         case "seats.hold": .rows("held_seats")
         case "seats.release": .rows("holds WHERE content_hash <> 0 AND hold_id NOT IN (SELECT hold_id FROM held_seats)")
