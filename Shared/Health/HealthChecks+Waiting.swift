@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Counts of pending bookings, commands, dead letters, quarantined messages and retries, and the findings about them.
+/// Counts of pending bookings, commands, outdated offers, dead letters, quarantined messages and retries, and the
+/// findings about them.
 extension HealthChecks {
     /// A command about an unknown booking waits this many seconds for its request before it is due.
     private static let requestWaitSeconds = 36
@@ -13,7 +14,8 @@ extension HealthChecks {
     var retries: HealthReport.Waiting { HealthReport.Waiting(count: messages(in: retryQueues)) }
 
     var waitingFindings: [Finding] {
-        [overdueBooking, overdueCommand, openLetters, quarantinedMessages, retriedMessages].compactMap(\.self)
+        [overdueBooking, outdatedOffers, overdueCommand, openLetters, quarantinedMessages, retriedMessages]
+            .compactMap(\.self)
     }
 
     private func waiting(
@@ -36,8 +38,8 @@ extension HealthChecks {
 
     private static func hasProgressed(from before: ServiceHealth.Waiting, to now: HealthReport.Waiting) -> Bool {
         if now.oldest != nil { return now.oldest != before.oldest }
-        // Commands have no id, so compare their age, which is rounded to seconds. If the age shows no progress, the
-        // count must have dropped substantially, because a few commands can overtake a stuck command.
+        // Commands and offers have no id, so compare their age, which is rounded to seconds. If the age shows no
+        // progress, the count must have dropped substantially, because a few items can overtake a stuck item.
         if let old = before.since, let new = now.since, new >= old.advanced(bySeconds: 2) { return true }
         return (before.count ?? 0) - (now.count ?? .max) >= 100
     }
@@ -70,6 +72,23 @@ extension HealthChecks {
                         + "Un mensaje perdido se envía de nuevo entre dos y cuatro minutos después")
             }
         return overdue("booking_waits", level, text, fix)
+    }
+
+    private var outdatedOffers: Finding? {
+        let offers = waiting(\.offers, in: .bookingIntake)
+        guard let level = level(of: \.offers), let age = offers.age else { return nil }
+        let count = offers.count.map { " (\(formatter.count($0)))" } ?? ""
+        let text = localized(
+            "flights or destinations\(count) have waited up to \(age) for pricing: former prices stay on sale, "
+                + "new flights are not on sale, and the commands that changed them get no reply",
+            "hay vuelos o destinos\(count) que esperan a pricing desde hace \(age): siguen a la venta los precios "
+                + "anteriores, los vuelos nuevos no se venden, y las órdenes que los cambiaron quedan sin respuesta")
+        let fix = localized(
+            "start pricing, or complete its upgrade. Otherwise, search booking-intake's log for "
+                + "`background work fails`. The work then resumes automatically",
+            "inicie pricing, o complete su actualización. Si no, busque `background work fails` en el registro de "
+                + "booking-intake. Luego el trabajo continúa solo")
+        return overdue("offers_outdated", level, text, fix)
     }
 
     private var levelOfCommands: Finding.Level? {

@@ -37,7 +37,8 @@ package struct HealthReplies: Sendable {
     static let maxRechecks = 5
     /// The codes of the findings that may be transient.
     static let transientProblems = [
-        "no_consumer", "queue_unknown", "booking_waits", "command_waits", "databases_differ", "replica_differs",
+        "no_consumer", "queue_unknown", "booking_waits", "command_waits", "offers_outdated", "databases_differ",
+        "replica_differs",
     ]
     /// The maximum number of replicas that are queried for each service.
     static let maxReplicas = 32
@@ -144,7 +145,7 @@ extension ServiceHealth {
     var isStarting: Bool { replica?.isStarting == true }
     /// The replica's milliseconds since its start, which order its replies.
     var uptime: Int { replica?.uptime ?? 0 }
-    var hasBacklogs: Bool { commands != nil || pending != nil || letters != nil }
+    var hasBacklogs: Bool { commands != nil || pending != nil || offers != nil || letters != nil }
     /// The error of the replica's server.
     var serverError: String? { dependencies.lazy.compactMap(\.error).first }
 }

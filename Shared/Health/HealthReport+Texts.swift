@@ -4,7 +4,9 @@ import CarameloLanguages
 /// The texts that `bookings health` and the health page share.
 extension HealthReport {
     /// The notes about work that is proceeding normally. Any other finding needs an operator's attention.
-    private static let routineNotes: Set = ["backlog", "booking_waits", "command_waits", "open_letters", "retries"]
+    private static let routineNotes: Set = [
+        "backlog", "booking_waits", "command_waits", "offers_outdated", "open_letters", "retries",
+    ]
 
     /// Whether nothing needs attention. The status `ok` only says that no finding is a problem.
     package var isAllWell: Bool {

@@ -497,6 +497,15 @@ spec:
             summary: A command has waited for {{ $value | humanizeDuration }}
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
             runbook_url: helm/README.md#caramelocommandswait
+        - alert: CarameloOffersOutdated
+          expr: max by (namespace) (caramelo_offers_outdated_seconds) > 300
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: Flights have waited for their new prices for {{ $value | humanizeDuration }}
+            description: Former prices stay on sale, new flights are not on sale, and the commands that changed them get no reply.
+            runbook_url: helm/README.md#caramelooffersoutdated
         - alert: CarameloInboxFull
           expr: max by (namespace) (max_over_time(caramelo_inbox_full[2m])) > 0
           for: 5m

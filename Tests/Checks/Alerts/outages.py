@@ -3,6 +3,7 @@
 It yields the labels of a critical alert, and a text in the output of `bookings health`.
 """
 
+import json
 import signal
 
 from harness import redis
@@ -42,6 +43,18 @@ def scaled_to_zero(system):
     system.remove("pricing")
     yield 'alertname="CarameloServiceMissing",service="pricing"', "pricing is not consuming"
     system.deploy("pricing")
+
+
+def offers_outdated(system):
+    def set_tariff(*rules):
+        message = {"routing_key": "tariff.set", "payload": json.dumps({"rules": rules}), "payload_encoding": "string", "properties": {}}
+        system.servers.api("POST", "exchanges", "/", "bookings", "publish", **message)
+
+    system.remove("pricing")
+    set_tariff({"name": "Leticia", "destination": "Leticia", "percent": 5})
+    yield 'alertname="CarameloOffersOutdated"', "former prices stay on sale"
+    system.deploy("pricing")
+    set_tariff()
 
 
 def replica_frozen(system):
@@ -94,4 +107,5 @@ def queue_without_leader(system):
 
 
 QUICK = [queue_without_leader, queue_deleted, publishing_denied, wrong_database, broker_down]
-LONG = [scaled_to_zero, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent, requests_fail]
+LONG = [scaled_to_zero, offers_outdated, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent,
+        requests_fail]

@@ -11,6 +11,7 @@ tests:
       - {series: 'caramelo_stuck_bookings{pod="a"}', values: '0x800'}
       - {series: 'caramelo_inbox_oldest_seconds{pod="a"}', values: '36x800'}
       - {series: 'caramelo_inbox_full{pod="a"}', values: '0x800'}
+      - {series: 'caramelo_offers_outdated_seconds{pod="a"}', values: '0x800'}
       - {series: 'rabbitmq_detailed_queue_consumers{queue="pricing.accepted"}', values: '2x800'}
       - {series: 'rabbitmq_detailed_queue_messages_ready{queue="pricing.accepted"}', values: '0 900 0 1200 10x796'}
       - {series: 'rabbitmq_detailed_queue_messages_unacked{queue="pricing.accepted"}', values: '50x800'}
@@ -84,6 +85,23 @@ tests:
         eval_time: 6h
         exp_samples:
           - {labels: 'ALERTS{alertname="CarameloOutcomesSlowly",alertstate="firing",severity="warning"}', value: 1}
+
+  - name: a large repricing ends after four minutes, and the next one waits because pricing is down
+    interval: 30s
+    input_series:
+      - {series: 'caramelo_offers_outdated_seconds{pod="a"}', values: '0+30x8 0x10 0+30x20'}
+      - {series: 'caramelo_offers_outdated_seconds{pod="b"}', values: '0+30x8 0x10 0+30x20'}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 4m, exp_samples: []}
+    alert_rule_test:
+      - alertname: CarameloOffersOutdated
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: Flights have waited for their new prices for 7m 0s
+              description: Former prices stay on sale, new flights are not on sale, and the commands that changed them get no reply.
+              runbook_url: helm/README.md#caramelooffersoutdated
 
   - name: the inbox is full, first briefly and then again and again
     interval: 30s

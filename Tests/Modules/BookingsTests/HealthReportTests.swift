@@ -66,6 +66,18 @@ private let cases: [Case] = [
         $0.pend("b1", seconds: 300)
         $0.pend("b2", seconds: 299)
     },
+    Case("a new tariff is being applied", .ok, []) {
+        $0.replies.byService[.bookingIntake]?[0].offers = Situation.waiting(nil, seconds: 19, count: 90_000)
+    },
+    Case("a large repricing makes progress", .ok, ["offers_outdated"], "being processed") {
+        $0.replies.byService[.bookingIntake]?[0].offers = Situation.waiting(nil, seconds: 90, count: 20_000)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
+        $0.replies.earlier?.offers = Situation.waiting(nil, seconds: 90, count: 20_500)
+    },
+    Case("offers stay outdated", .problem, ["offers_outdated"], "(20,000) have waited up to 20 s for pricing") {
+        $0.replies.byService[.bookingIntake]?[0].offers = Situation.waiting(nil, seconds: 20, count: 20_000)
+        $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
+    },
     Case("a command waits", .problem, ["command_waits"], "10 min") {
         $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 600)
     },

@@ -111,6 +111,16 @@ groups:
           description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
           runbook_url: helm/README.md#caramelocommandswait
 
+      - alert: CarameloOffersOutdated
+        # A new tariff for 100,000 flights takes a minute or two.
+        expr: max by (namespace) (caramelo_offers_outdated_seconds) > 300
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Flights have waited for their new prices for {{ $value | humanizeDuration }}'
+          description: Former prices stay on sale, new flights are not on sale, and the commands that changed them get no reply.
+          runbook_url: helm/README.md#caramelooffersoutdated
+
       - alert: CarameloInboxFull
         # A full inbox takes more commands whenever it has executed some, so the metric alternates between 0 and 1.
         expr: max by (namespace) (max_over_time(caramelo_inbox_full[2m])) > 0
