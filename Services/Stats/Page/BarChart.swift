@@ -18,6 +18,8 @@ struct BarChart {
     let summary: String
     /// The smallest distance between grid lines, so that their labels are whole units.
     var minStep = 1.0
+    /// The index of the only bar that is emphasised; nil to draw all bars alike.
+    var marked: Int?
     /// Formats a value on the vertical axis.
     let axis: (Double) -> String
 
@@ -83,7 +85,10 @@ struct BarChart {
                     ]
                 ) { "" }
             }
-            if let value = bar.value { box("bar", bar.forecast == nil ? 0.12 : 0.24, min(0, value), max(0, value)) }
+            if let value = bar.value {
+                let style = marked == nil || marked == index ? "bar" : "band"
+                box(style, bar.forecast == nil ? 0.12 : 0.24, min(0, value), max(0, value))
+            }
             if hasLabel(index) {
                 tag("text", ["x": percent(left + width / 2), "y": "98%", "text-anchor": "middle"]) { bar.label }
             }
@@ -92,7 +97,7 @@ struct BarChart {
 
     private func hasLabel(_ index: Int) -> Bool {
         let step = (bars.count + Self.maxLabels - 1) / Self.maxLabels
-        return (bars.count - 1 - index).isMultiple(of: step)
+        return ((marked ?? bars.count - 1) - index).isMultiple(of: step)
     }
 
     /// A round step that gives two to five grid lines.

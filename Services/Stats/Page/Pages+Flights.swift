@@ -47,10 +47,12 @@ extension Pages {
         if !isForCalls, flight.status == .cancelled { table.seatedToCall = [] }
         if let format { return try table.download.file(format) }
         let changes = await changes(ChangesQuery(flightID: id), of: flight, context)
+        let prices = await priceSteps(of: flight, context)
         return context.page(id) {
             tag("h1") { "\(id), \(route(from: flight.origin, to: flight.destination))" }
             tag("p", ["class": lostSeat ? "note" : nil]) { summary(of: flight, context) }
             if flight.status != .cancelled { facts(of: flight, revenue: table.revenue, context) }
+            prices
             tag("section") {
                 tag("h2") {
                     lostSeat
@@ -77,16 +79,32 @@ extension Pages {
         }
     }
 
+    private func priceSteps(of flight: Flight, _ context: RequestContext) async -> HTML {
+        guard flight.hasOpenSale else { return HTML() }
+        let list = await queries.read(PricesQuery(explaining: PricedFlight(flight.terms)))
+        guard let prices = list?.flights.first.flatMap({ PriceExplanation(flight, $0) }) else {
+            return tag("p", ["class": "note"]) {
+                context.localized(
+                    "The price steps are unknown: pricing does not reply, or stats has no permission to query it.",
+                    "No se conocen los tramos de precio: pricing no responde, o stats no tiene permiso para preguntarle."
+                )
+            }
+        }
+        return PriceStepsView(prices: prices, times: times(of: flight, context), context: context).html
+    }
+
     private func facts(of flight: Flight, revenue: Int?, _ context: RequestContext) -> HTML {
         let formatter = context.formatter
         let times = times(of: flight, context)
         let load = flight.loadPercent.map { formatter.percent(Double($0) / 100) }
+        let noPrice =
+            flight.awaitsPrice ? context.localized("none yet: not on sale", "aún no tiene: no está a la venta") : nil
         return tag("dl", ["class": "facts short"]) {
             fact(context.localized("Arrival", "Llegada"), flight.arrivesAt.map { times.short($0, at: .destination) })
             fact(
                 context.localized("End of sale", "Cierre de venta"),
                 flight.saleEndsAt.map { times.short($0, at: .origin) })
-            fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price))
+            fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price) ?? noPrice)
             fact(context.localized("Own fare", "Tarifa propia"), flight.baseFare.map(context.price))
             fact(context.localized("Own taxes", "Impuestos propios"), flight.tax.map(context.price))
             fact(context.localized("Own tax on a pet", "Impuesto propio por mascota"), flight.petTax.map(context.price))

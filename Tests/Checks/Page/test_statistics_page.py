@@ -186,6 +186,32 @@ def test_clerk_finds_a_booking_and_its_flight(browser, publish):
     browser.assert_readable("figures-not-found", "No booking matches.")
 
 
+@pytest.mark.parametrize("loads, days", [([50], [7]), (range(0, 100, 5), range(2, 60, 4))], ids=["few", "many"])
+def test_planner_sees_the_price_steps(browser, publish, request, loads, days):
+    """Other tests share the services, so the rules name a destination of this test."""
+    place, size = f"Punta {uuid.uuid4().hex[:4]}", request.node.callspec.id
+    rules = [{"name": "VAT <b>19</b>", "tax_percent": 19}]
+    rules += [{"name": f"Above {load} %", "load_above": load, "percent": 5} for load in loads]
+    rules += [{"name": f"Last {day} days", "within_days": day, "percent": 8, "promotion": day / 2} for day in days]
+    publish("destination.set", {"destination": place, "base_fare": 25_000_000, "tax": 0, "pet_tax": 4_000_000})
+    publish("flight.schedule", flight(hours=90 * 24)[1] | {"flight_id": size, "destination": place, "seats": 72})
+    publish("tariff.set", {"rules": [rule | {"destination": place} for rule in rules]})
+    request.addfinalizer(lambda: publish("tariff.set", {"rules": []}))
+    reload_until(browser, f"/flights?id={size}&lang=es", f"Last {days[0]} days")
+    publish("seats.hold", {"hold_id": place.replace(" ", "-"), "flights": [{"flight_id": size, "seats": 40}]})
+    reload_until(browser, browser.path(), "32 de 72")
+    browser.assert_readable(f"figures-steps-{size}", "VAT <b>19</b>, Above", "por puestos en uso")
+    browser.press("English")
+    browser.run("document.querySelector('.prices details').open = true")
+    browser.assert_readable(f"figures-steps-{size}-english", f"+ Last {days[0]} days")
+    browser.run("document.querySelector('.prices details').scrollIntoView()")
+    browser.assert_readable(f"figures-steps-{size}-table")
+    # Each of the two charts marks the present step, as does the table.
+    assert browser.run("['.prices .bar', '.prices [aria-current]'].map(s => document.querySelectorAll(s).length)") == [2, 1]
+    heights = browser.run("[...document.querySelectorAll('.prices figure:first-child :is(.bar, .band)')].map(b => b.getBBox().height)")
+    assert len(heights) >= 2 and heights == sorted(set(heights)), heights
+
+
 def test_wrong_dates(browser):
     browser.open("/?lang=es&from=1000-01-01&to=2999-01-01")
     browser.assert_readable("figures-long", "Ingresos")

@@ -12,31 +12,47 @@ struct Flights: AsyncParsableCommand {
         subcommands: [List.self, Show.self, Passengers.self, Schedule.self, CancelFlight.self])
 
     struct Show: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show a flight with its price and its free seats.")
+        static let configuration = CommandConfiguration(
+            abstract: "Show a flight with its price and its free seats.",
+            discussion: """
+                If the tariff affects the flight, an operator also sees the price steps by time and load, with an arrow \
+                at the present step. Each step names the rules that begin (+) or end (−) with it.
+                """)
         @Argument(help: "The flight's id.")
         var id: String
         @OptionGroup var broker: Broker
 
         func run() async throws {
+            var shown: Flight?
             try await broker.ask(FlightQuery(flightID: id)) { flight in
-                let output = Output.standard
-                output.line(flight.headline(on: output))
-                // A cancelled flight has no seats.
-                if flight.status == .cancelled {
-                    return output.line(
-                        "To list the passengers to call: bookings flight passengers \(flight.flightID.printable)")
-                }
-                var facts = Table([.text(""), .text("")])
-                flight.terms.addDetails(at: flight.airports, to: &facts)
-                if let price = flight.totalPrice { facts.add(["Price", .init(Installation.amount(price), .bold)]) }
-                facts.write(to: output, indent: 4)
-                let taken = NumberFormat.bar(flight.seatsTaken, of: flight.seats, width: 30)
-                var seats =
-                    "\(NumberFormat.count(flight.seatsTaken)) of \(NumberFormat.count(flight.seats)) seats are taken"
-                if let held = flight.seatsHeld, held > 0 { seats += ", \(NumberFormat.count(held)) held" }
-                if let free = flight.seatsFree { seats += ", \(NumberFormat.count(free)) free" }
-                output.line("\(output.styled(taken.padded(to: 30), .cyan)) \(seats)")
+                show(flight)
+                shown = flight
             }
+            if let shown, shown.hasOpenSale { try await broker.lookUp { await $0.explainPrice(of: shown) } }
+        }
+
+        private func show(_ flight: Flight) {
+            let output = Output.standard
+            output.line(flight.headline(on: output))
+            // A cancelled flight has no seats.
+            if flight.status == .cancelled {
+                return output.line(
+                    "To list the passengers to call: bookings flight passengers \(flight.flightID.printable)")
+            }
+            var facts = Table([.text(""), .text("")])
+            flight.terms.addDetails(at: flight.airports, to: &facts)
+            if let price = flight.totalPrice {
+                facts.add(["Price", .init(Installation.amount(price), .bold)])
+            } else if flight.awaitsPrice {
+                facts.add(["Price", .init("none yet, so the flight is not on sale", .yellow)])
+            }
+            facts.write(to: output, indent: 4)
+            let taken = NumberFormat.bar(flight.seatsTaken, of: flight.seats, width: 30)
+            var seats =
+                "\(NumberFormat.count(flight.seatsTaken)) of \(NumberFormat.count(flight.seats)) seats are taken"
+            if let held = flight.seatsHeld, held > 0 { seats += ", \(NumberFormat.count(held)) held" }
+            if let free = flight.seatsFree { seats += ", \(NumberFormat.count(free)) free" }
+            output.line("\(output.styled(taken.padded(to: 30), .cyan)) \(seats)")
         }
     }
 }
