@@ -110,16 +110,11 @@ extension Pages {
                     "Tenga \(buy) dulces listos, por \(cost). Alcanzan en 9 de 10 casos.")
             }
             tag("h2") { context.localized("Fares", "Tarifas") }
-            tag("p") {
-                context.localized(
-                    "Changing a destination's fare does not affect flights with their own fare.",
-                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia.")
-            }
             table.html
             tag("p", ["class": "quiet"]) {
                 context.localized(
-                    "No fare changes automatically. This command shows how to change each fare: ",
-                    "Nada cambia por sí solo. Este comando muestra cómo cambiar cada tarifa: ")
+                    "No fare changes automatically. This command prints a rule of the tariff for each change: ",
+                    "Nada cambia por sí solo. Este comando escribe una regla de precios para cada cambio: ")
                 tag("code") { "bookings advice" }
             }
         }

@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 import CarameloWorkbook
 
 /// The subcommand `bookings advice`.
@@ -11,9 +12,12 @@ struct AdviceCommand: AsyncParsableCommand {
         commandName: "advice",
         abstract: "Show how many candies to buy, and which fares to change.",
         discussion: """
-            This command changes nothing. Each recommendation includes the command that applies it, with a fare that \
-            is 10 % higher or lower. \(Destinations.Set.ownFareNote)
+            This command changes nothing. For each recommendation, it prints a rule for the tariff's file, which makes \
+            the fare 10 % higher or lower for the next \(Self.days) days of sale.
             """)
+
+    /// The number of days that advice covers.
+    private static let days = 28
 
     @OptionGroup var broker: Broker
 
@@ -26,11 +30,11 @@ struct AdviceCommand: AsyncParsableCommand {
         let changes = fares.filter { $0.advice != .keep }
         if broker.json { return }
         if changes.isEmpty { return explain(keeping: fares) }
+        for fare in changes { show(fare) }
         try await broker.ask(DestinationsQuery()) { list in
-            let present = Dictionary(list.destinations.map { ($0.destination, $0) }) { $1 }
-            for fare in changes { show(fare, present[fare.destination]) }
-            Output.standard.line()
-            Output.standard.line(Destinations.Set.ownFareNote)
+            // A backfill can have destinations that are not registered, and that no rule may name.
+            let registered = Set(list.destinations.map(\.destination))
+            showRules(for: changes.filter { registered.contains($0.destination) })
         }
     }
 
@@ -51,23 +55,39 @@ struct AdviceCommand: AsyncParsableCommand {
         Output.standard.line("Candies for the next \(advice.candies.days) days: \(candies), which cost \(cost).")
     }
 
-    private func show(_ fare: Advice.Fare, _ present: Destination?) {
+    private func show(_ fare: Advice.Fare) {
         let output = Output.standard
         output.line()
         let what = fare.advice == .raise ? "a higher fare" : "a promotion"
         output.line("\(output.styled(fare.destination.printable, .bold)): \(what)")
         output.line("  \(fare.why.printable)")
-        guard let present else { return }
-        let percent = fare.advice == .raise ? 110 : 90
-        let isRounded = Currency(known: present.currency).hasNegligibleCents
-        let changed = isRounded ? present.baseFare / 100 * percent : (present.baseFare * percent + 50) / 100
-        let plain = Spreadsheet.Cell.decimal
-        let name =
-            "'"
-            + fare.destination.printable.split(separator: "'", omittingEmptySubsequences: false)
-            .joined(separator: "'\\''") + "'"
-        output.line(
-            "  bookings destination set --base-fare \(plain(changed)) --tax \(plain(present.tax)) "
-                + "--pet-tax \(plain(present.petTax)) -- \(name)")
+    }
+
+    /// Prints the rules as CSV, with the columns of an exported tariff.
+    private func showRules(for fares: [Advice.Fare]) {
+        if fares.isEmpty { return }
+        let output = Output.standard
+        output.line()
+        output.line("To follow the advice, add these rows to the tariff's file, and run `bookings tariff set FILE`:")
+        output.line()
+        let columns = TariffColumn.ofRule
+        let rows = fares.map(rule).map { rule in columns.map { $0.cell(of: rule) ?? .text("") } }
+        let csv = Spreadsheet(title: "Advice", headings: columns.map(\.rawValue), rows: rows).csv
+        for line in String(decoding: csv, as: UTF8.self).split(separator: "\r\n") {
+            output.line(String(line).printable)
+        }
+    }
+
+    private func rule(for fare: Advice.Fare) -> TariffRule {
+        let clock = LocalClock.shown
+        let today = clock.day(of: .now)
+        let sale = clock.time(of: today...today.advanced(by: Self.days - 1))
+        // A name has at most 100 code points.
+        var rule = TariffRule(name: String("Advice \(today): \(fare.destination)".unicodeScalars.prefix(100)))
+        rule.destination = fare.destination
+        rule.soldFrom = sale.lowerBound
+        rule.soldUntil = sale.upperBound
+        rule.percent = Percentage(fare.advice == .raise ? 10 : -10)
+        return rule
     }
 }

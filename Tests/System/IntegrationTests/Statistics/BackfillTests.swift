@@ -91,6 +91,7 @@ struct BackfillTests {
             #expect(forecast.destinations[0].before == records.count { daysAgo($0) <= 28 })
             let advice = try await system.ask(AdviceQuery())
             #expect(advice.fares.map(\.advice) == [.raise])
+            try await followAdvice(system)
             // Checkpoints use the time at which a record arrived, not the time of the original sale.
             let settled = try await system.ask(
                 "query.settled", #"{"chunk": 0}"#, as: SettledAnswer.self
@@ -99,6 +100,16 @@ struct BackfillTests {
             #expect(settled.changedAt ?? .earliest >= start)
             #expect(settled.confirmedFrom ?? .earliest >= start)
         }
+    }
+
+    /// Makes the rule that `bookings advice` prints for Barranquilla the tariff, and expects a higher fare.
+    private func followAdvice(_ system: TestSystem) async throws {
+        try await system.command("destination set Barranquilla --base-fare 1000 --tax 0 --pet-tax 0 --yes")
+        let lines = try await system.command("advice").split(separator: "\n")
+        let file = "\(TestEnvironment.folder)/\(system.name).csv"
+        try Data(lines.suffix(2).joined(separator: "\n").utf8).write(to: URL(filePath: file))
+        try await system.command("tariff set --yes", file)
+        #expect(try await system.command("quote --destination Barranquilla").contains("$1,100.00"))
     }
 
     private func daysAgo(_ record: BookingRecord) -> Int {
