@@ -30,6 +30,9 @@ struct FlightRules {
         }.sorted { $0.loadAbove ?? -1 < $1.loadAbove ?? -1 }
     }
 
+    /// The bytes that the names of all these rules take.
+    var sizeOfNames: Int { matches.reduce(0) { $0 + tariff.rules[$1.index].name.utf8.count } }
+
     /// The times between `now` and the departure at which a rule begins or ends, in ascending order.
     func changes(after now: Timestamp) -> [Timestamp] {
         var times: Set<Timestamp> = []

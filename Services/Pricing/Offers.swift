@@ -23,8 +23,10 @@ extension FlightRules {
 
     /// The flight's prices as people see them; see ``PricesQuery/includesFuture``.
     func prices(from now: Timestamp, includesFuture: Bool) -> FlightPrices {
+        // Each step can name every rule.
+        let fitting = includesFuture ? PricingTask.maxBodySize / max(1, sizeOfNames) : 0
         let (periods, end) = periods(from: now, namesRules: includesFuture) { _, steps in
-            !includesFuture || steps >= Self.maxExplainedSteps
+            steps >= min(fitting, Self.maxExplainedSteps)
         }
         let first = effects(at: now)[0]
         return FlightPrices(

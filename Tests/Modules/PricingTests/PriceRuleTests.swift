@@ -97,6 +97,17 @@ struct PriceRuleTests {
         #expect(offer.renewAt == now.advanced(bySeconds: 5 * 86_400))
     }
 
+    @Test("the explanation of many rules with long names omits the later periods")
+    func largeExplanation() throws {
+        let rules = (1...300).map {
+            #"{"name": "\#($0)\#(String(repeating: "x", count: 97))", "within_days": \#($0), "percent": 1}"#
+        }
+        var task = PricingTask(
+            tariff: try tariff(rules.joined(separator: ",")), now: now, flights: [flight(inDays: 200)])
+        task.includesFuture = true
+        #expect(JSON.encode(task.prices).count < PricingTask.maxBodySize && task.prices.flights[0].until != nil)
+    }
+
     @Test("a preview finds changes at future steps, and the rules that are unmatched or overridden")
     func preview() throws {
         let flights = [flight("A"), flight("B", inDays: 40), flight("C", from: "Ipiales"), flight("D", from: "Neiva")]
