@@ -61,8 +61,8 @@ extension Sentences {
         if !raised.isEmpty || !promoted.isEmpty {
             texts.append(
                 localized(
-                    "Changing a destination's fare does not affect flights whose fare is their own or the tariff's.",
-                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia o del tarifario."))
+                    "The command `bookings advice` prints a rule of the tariff for each change.",
+                    "El comando `bookings advice` escribe una regla de precios para cada cambio."))
         }
         return texts.isEmpty
             ? localized("I have no fare change to advise.", "No aconsejo ningún cambio de tarifa.")
