@@ -51,9 +51,6 @@ public struct Flight: Codable, Sendable, Equatable {
     /// The IANA name of the destination's time zone; nil if none is set.
     public var destinationTimeZone: String?
 
-    /// Whether the flight overrides the fare or the tax of its destination.
-    package var hasOwnFare: Bool { baseFare != nil || tax != nil }
-
     /// The values that `flight.schedule` can change.
     package var terms: SaleTerms { FlightSchedule(flightID: flightID).terms(after: self) }
 
