@@ -6,8 +6,9 @@ import CarameloContract
 /// Implements `bookings flight schedule --file`, which compares a timetable with the stored flights and sends the
 /// differences.
 struct TimetableRun {
-    /// Under a tariff, each reply waits for pricing, which prices all waiting flights together.
-    private static let maxCommandsInFlight = 500
+    /// Under a tariff, each reply waits for pricing, which prices all waiting flights together. With more
+    /// commands in flight, a slow installation would reply so late that the client resends them.
+    private static let maxCommandsInFlight = 100
 
     let options: TimetableOptions
     let isConfirmed: Bool
