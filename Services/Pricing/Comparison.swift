@@ -9,8 +9,9 @@ extension PricingTask {
         var changes: [TariffPreview.Change] = []
         var used: Set<Int> = []
         for basis in flights {
-            let comparison = Comparison(oldBook.rules(for: basis), with: newBook.rules(for: basis), from: now)
-            used.formUnion(comparison.usedRules)
+            let rules = newBook.rules(for: basis)
+            rules.insertUsedRules(into: &used, from: now)
+            let comparison = Comparison(oldBook.rules(for: basis), with: rules, from: now)
             if let change = comparison.largest { changes.append(change) }
             if basis.flightID == nil {
                 if comparison.differs { preview.changedDestinations += 1 }
@@ -32,13 +33,10 @@ private struct Comparison {
     private(set) var differs = false
     /// The earliest step at which the price differs most; nil if it differs nowhere.
     private(set) var largest: TariffPreview.Change?
-    /// The positions of the new rules that determine an amount at any step.
-    private(set) var usedRules: Set<Int> = []
 
     init(_ old: FlightRules, with new: FlightRules, from now: Timestamp) {
         var largestSize = 0.0
         for time in [now] + Set(old.changes(after: now) + new.changes(after: now)).sorted() {
-            usedRules.formUnion(new.rules(behind: new.effects(at: time), at: time))
             let (oldSteps, newSteps) = (old.steps(at: time), new.steps(at: time))
             for load in (oldSteps + newSteps).map(\.loadAbove).sorted(by: { $0 ?? -1 < $1 ?? -1 }) {
                 // With 100 seats, a step for a load above n % begins with seat n + 1.

@@ -67,6 +67,15 @@ struct FlightRules {
         return rules
     }
 
+    /// Inserts the positions of the rules that determine an amount at any step from `now` on.
+    func insertUsedRules(into used: inout Set<Int>, from now: Timestamp) {
+        var unused = matches.filter { !used.contains($0.index) }
+        for time in [now] + changes(after: now) where unused.contains(where: { $0.holds(at: time) }) {
+            used.formUnion(rules(behind: effects(at: time), at: time))
+            unused.removeAll { used.contains($0.index) }
+        }
+    }
+
     /// The steps at one time, without those that equal the step before.
     /// - Parameter namesRules: whether each step lists the rules behind it.
     func steps(at time: Timestamp, namesRules: Bool = false) -> [PriceStep] {
