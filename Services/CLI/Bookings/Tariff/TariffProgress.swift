@@ -23,7 +23,7 @@ struct TariffProgress: Sendable {
     let command: TariffSet
     let client: BookingClient
     /// How long to wait without progress.
-    let patience: Duration
+    let timeout: Duration
 
     /// Says that some prices are outdated.
     static func waiting(_ count: Int) -> String {
@@ -51,25 +51,25 @@ struct TariffProgress: Sendable {
             // The watcher's cancellation appears as `closed`.
             if let error = error as? ClientError, error != .closed { throw error }
             Output.error.line(Self.explanation(observation.stored))
-            throw observation.error ?? .noAnswer("progress or reply to \(TariffSet.routingKey)", within: patience)
+            throw observation.error ?? .noAnswer("progress or reply to \(TariffSet.routingKey)", within: timeout)
         }
     }
 
-    /// Returns when the task is cancelled, or when nothing has been priced for the time of ``patience``.
+    /// Returns when the task is cancelled, or when nothing has been priced within ``timeout``.
     private func watch() async -> Observation {
         var observation = Observation()
-        var deadline = ContinuousClock.now + patience
+        var deadline = ContinuousClock.now + timeout
         while ContinuousClock.now < deadline, (try? await Task.sleep(for: Self.interval)) != nil {
             let answer: Answer<TariffRevision>
             do {
-                answer = try await client.ask(TariffRevisionQuery(), timeout: max(patience, Self.interval))
+                answer = try await client.ask(TariffRevisionQuery(), timeout: max(timeout, Self.interval))
                 observation.error = nil
             } catch {
                 observation.error = error
                 continue
             }
             guard case .answered(let current) = answer, isOwn(current.tariff) else { continue }
-            if current.outdated < observation.stored?.outdated ?? .max { deadline = .now + patience }
+            if current.outdated < observation.stored?.outdated ?? .max { deadline = .now + timeout }
             observation.stored = current
             if current.outdated > observation.total {
                 observation.total = current.outdated

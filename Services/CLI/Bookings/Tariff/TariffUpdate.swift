@@ -76,7 +76,7 @@ struct TariffUpdate {
 
     private func apply() async throws(ClientError) -> CommandReply? {
         ConfirmationPrompt.warn(warnings + promotionWarning)
-        let progress = TariffProgress(command: command, client: client, patience: broker.options.commandTimeout)
+        let progress = TariffProgress(command: command, client: client, timeout: broker.options.commandTimeout)
         let body = try await progress.send()
         let reply: CommandReply
         switch try Answer<CommandReply>(body) {
