@@ -20,3 +20,10 @@ extension BookingResend: Answerable {
     /// The routing key, `booking.resend`.
     public static var routingKey: String { RoutingKey.bookingResend }
 }
+
+extension FlightReschedule: Answerable {
+    /// The reply is as for `flight.schedule`.
+    public typealias Reply = CommandReply
+    /// The routing key, `flight.reschedule`.
+    public static var routingKey: String { RoutingKey.flightReschedule }
+}

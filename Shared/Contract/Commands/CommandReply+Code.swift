@@ -33,7 +33,7 @@ extension CommandReply {
         public static let flightFull: Self = "flight_full"
         /// The new flight costs more than the booking. Use a ``TripExchange`` instead.
         public static let priceChanged: Self = "price_changed"
-        /// The publisher would hold more seats than the setting `HOLD_MAX_SEATS` allows.
+        /// The publisher would hold more seats than its terms or the setting `HOLD_MAX_SEATS` allow.
         public static let tooManyHolds: Self = "too_many_holds"
         /// The flight would have fewer seats than are taken or held.
         public static let seatsBelowTaken: Self = "seats_below_taken"

@@ -52,15 +52,22 @@ public struct FlightSchedule: TableMessage {
         self.revision = revision
     }
 
-    package static let fields =
-        [
-            MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-            MessageField("destination", neverNull: \Self.destination, Rules.destination),
-            MessageField("departs_at", neverNull: \Self.departsAt, Rules.time),
-            MessageField("seats", neverNull: \Self.seats, Rules.seats),
-            MessageField("revision", \Self.revision, Rules.revision),
-            MessageField("force", \Self.force, Rules.flag),
-        ] + removable + [MessageField("remove", removing: removable, nulls: \Self.nullFields)]
+    package static let fields = values + removable + [removal(of: removable)]
+
+    /// The fields of `flight.reschedule`.
+    static var timeFields: [MessageField<Self>] {
+        let times = removable.filter { ["arrives_at", "sale_ends_at"].contains($0.name) }
+        return values.filter { !["destination", "seats"].contains($0.name) } + times + [removal(of: times)]
+    }
+
+    private static let values = [
+        MessageField("flight_id", required: \Self.flightID, Rules.flightID),
+        MessageField("destination", neverNull: \Self.destination, Rules.destination),
+        MessageField("departs_at", neverNull: \Self.departsAt, Rules.time),
+        MessageField("seats", neverNull: \Self.seats, Rules.seats),
+        MessageField("revision", \Self.revision, Rules.revision),
+        MessageField("force", \Self.force, Rules.flag),
+    ]
 
     private static let removable = [
         MessageField("origin", update: \Self.origin, Rules.destination),
@@ -70,6 +77,10 @@ public struct FlightSchedule: TableMessage {
         MessageField("pet_tax", update: \Self.petTax, Rules.amount),
         MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
+
+    private static func removal(of fields: [MessageField<Self>]) -> MessageField<Self> {
+        MessageField("remove", removing: fields, nulls: \Self.nullFields)
+    }
 
     /// The names of the flight's values that the command sets or removes.
     package var changedFields: [String] {
@@ -103,10 +114,7 @@ public struct FlightSchedule: TableMessage {
         var problems = ["destination", "departs_at", "seats"].filter { !given.contains($0) }.map {
             Problem(field: $0, problem: "is missing, and the flight is not registered yet", code: .missing)
         }
-        problems += nullFields.filter(given.contains).map {
-            let problem = "is null, but has a stored value: omit the field to keep the value, or name it in remove"
-            return Problem(field: $0, problem: problem, code: .notAllowed)
-        }
+        problems += nullFields.filter(given.contains).map(Problem.nullOverStoredValue)
         if let arrival = terms.arrivesAt, let departure = terms.departsAt, arrival <= departure {
             problems.append(Problem(field: "arrives_at", problem: "must be after departs_at", code: .outOfRange))
         }

@@ -27,7 +27,7 @@ extension BookingOutcome {
         public static let saleClosed: Self = "sale_closed"
         /// The flight has no free seat.
         public static let flightFull: Self = "flight_full"
-        /// The request claims the promotion, but the tariff offers none for this sale.
+        /// The request claims the promotion, but the airline offers none for this sale or to this publisher.
         public static let noPromotion: Self = "no_promotion"
         /// The price is not the agreed price; ``BookingOutcome/currentTotal`` has the actual price.
         public static let priceChanged: Self = "price_changed"

@@ -10,7 +10,7 @@ package enum QueueName {
     package static let groups = "booking-intake.groups"
     /// The queue for `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
     package static let holds = "booking-intake.holds"
-    /// The queue for `destination.set`, `flight.schedule` and `tariff.set`.
+    /// The queue for the commands that set destinations, flights, the tariff and publishers' terms.
     package static let changes = "booking-intake.changes"
     /// The queue for simple database queries, such as `query.booking`, and for `query.quote`, which needs the stored
     /// fare.

@@ -14,6 +14,10 @@ public enum RoutingKey {
     public static let destinationSet = "destination.set"
     /// The command that registers or changes a flight (``FlightSchedule``).
     public static let flightSchedule = "flight.schedule"
+    /// The command that changes the times of a flight (``FlightReschedule``).
+    public static let flightReschedule = "flight.reschedule"
+    /// The command that sets a publisher's terms (``PublisherSet``).
+    public static let publisherSet = "publisher.set"
     /// The command that replaces the tariff (``TariffSet``).
     public static let tariffSet = "tariff.set"
 
@@ -78,6 +82,10 @@ public enum RoutingKey {
     package static let queryTariffPreview = "query.tariff_preview"
     /// The query for the price steps of flights (``PricesQuery``).
     package static let queryPrices = "query.prices"
+    /// The query for the publishers' terms (``PublishersQuery``).
+    package static let queryPublishers = "query.publishers"
+    /// The query for the publishers that hold seats on a flight (``HoldersQuery``).
+    package static let queryHolders = "query.holders"
     /// The query for the statistics (``ReportQuery``).
     public static let queryReport = "query.report"
     /// The query for a forecast of bookings (``ForecastQuery``).

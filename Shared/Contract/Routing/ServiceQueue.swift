@@ -35,7 +35,8 @@ package struct ServiceQueue: Sendable {
         ServiceQueue(QueueName.lists, .query, "Queries for lists."),
         ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
         ServiceQueue(QueueName.records, .guarded, "Bookings that another system has confirmed."),
-        ServiceQueue(QueueName.changes, .guarded, "Changes to destinations, flights and the tariff."),
+        ServiceQueue(
+            QueueName.changes, .guarded, "Changes to destinations, flights, the tariff and publishers' terms."),
         ServiceQueue(QueueName.intakeQueries, .query, "Queries that the database answers."),
         ServiceQueue(
             QueueName.aftersales, .guarded,

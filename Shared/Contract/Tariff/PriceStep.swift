@@ -5,7 +5,7 @@ package struct PriceStep: Codable, Sendable, Equatable {
     package let baseFare: Int
     package let tax: Int
     package let petTax: Int
-    package let promotion: Percentage
+    package var promotion: Percentage
     /// Whether a rule has set or changed one of the three amounts.
     package let isFromTariff: Bool
     /// The names of the rules behind the step, in the tariff's order. Only ``FlightPrices`` has them.

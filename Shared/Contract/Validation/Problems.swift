@@ -37,6 +37,12 @@ public struct Problem: Codable, Sendable, Equatable {
         self.problem = problem
         self.code = code
     }
+
+    /// The problem of a removable field that is null, which may mean either to keep or to remove the stored value.
+    package static func nullOverStoredValue(_ field: String) -> Problem {
+        let problem = "is null, but has a stored value: omit the field to keep the value, or name it in remove"
+        return Problem(field: field, problem: problem, code: .notAllowed)
+    }
 }
 
 /// The error for a body that cannot be parsed. Such a command becomes a dead letter without being retried.
