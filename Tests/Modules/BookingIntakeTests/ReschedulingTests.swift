@@ -21,6 +21,33 @@ struct ReschedulingTests {
         }
     }
 
+    @Test("flight.reschedule changes only the times of a registered flight, in order with flight.schedule")
+    func reschedule() async throws {
+        try await Intake.with { intake in
+            func delay(_ fields: String = #""force": false"#) -> SampleMessage {
+                let body = #"{"flight_id": "F", "departs_at": "2100-01-10T12:00:00Z", \#(fields)}"#
+                return SampleMessage(RoutingKey.flightReschedule, body)
+            }
+            #expect(try await intake.handle(delay()).code == "unknown_flight")
+            try await intake.offer("F", #""base_fare": 700, "revision": 2"#)
+            try await intake.book(SampleRequest(flight: "F"))
+            for field in [#""base_fare": 0"#, #""seats": 1"#, #""origin": "Cali""#, #""remove": ["base_fare"]"#] {
+                #expect(try await intake.handle(delay(field)).code == "invalid_request")
+            }
+            #expect(try await intake.handle(delay(#""revision": 1"#)).answer().superseded == true)
+
+            let events = try await intake.handle(delay()).messages.bodies(
+                RoutingKey.bookingChanged, as: BookingChanged.self)
+            #expect(events.map(\.departsAt) == [Timestamp("2100-01-10T12:00:00Z")])
+            #expect(try await intake.flight("F").baseFare == 700)
+
+            let later = SampleMessage(
+                RoutingKey.flightSchedule, #"{"flight_id": "F", "departs_at": "2100-01-10T15:00:00Z"}"#)
+            _ = try await intake.handle([later, delay()])
+            #expect(try await intake.flight("F").departsAt == Timestamp("2100-01-10T12:00:00Z"))
+        }
+    }
+
     @Test("can correct the spelling of an origin with passengers, but not replace or remove the origin")
     func origin() async throws {
         try await Intake.with { intake in
