@@ -18,8 +18,8 @@ struct Handlers: Sendable {
     private static let orderedCommands: [any OrderedCommand.Type] = [
         BookingCancelCommand.self, GroupCancelCommand.self, BookingChangeCommand.self, BookingCommentCommand.self,
         BookingResendCommand.self, TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
-        DestinationSetCommand.self, FlightScheduleCommand.self, FlightCancelCommand.self, TariffSetCommand.self,
-        CustomerForgetCommand.self,
+        DestinationSetCommand.self, FlightScheduleCommand.self, FlightRescheduleCommand.self,
+        FlightCancelCommand.self, TariffSetCommand.self, PublisherSetCommand.self, CustomerForgetCommand.self,
     ]
 
     /// - Parameter clock: defines the time zone in which queries interpret dates.
@@ -64,6 +64,7 @@ struct Handlers: Sendable {
         handlers += FlightQueries(database: database).handlers
         handlers += DestinationQueries(database: database, clock: clock).handlers
         handlers += TariffQueries(database: database, clock: clock).handlers
+        handlers += PublisherQueries(database: database, settings: sale).handlers
         handlers += CommentQueries(database: database, clock: clock).handlers
         return handlers + Ledger.handlers(database: database, clock: clock)
     }

@@ -28,17 +28,28 @@ struct Quotes: Sendable {
         var places: [String: Place] = [:]
         for row in rows { places[try row.string("destination")] = (try Destination(row), try row.steps()) }
         let flights = try await FlightRows.find(batch.compactMap(\.message.flightID), in: database)
-        return batch.map { quote($0, places[$0.message.destination], $0.message.flightID.flatMap { flights[$0] }) }
+        let claimants = batch.filter { $0.publisher != nil && $0.message.hasPromotion }.map(\.sender)
+        let terms =
+            claimants.isEmpty ? [:] : try PublisherRows.read(await database.run(PublisherRows.select(claimants)))
+        return batch.map { query in
+            let isWithheld =
+                query.publisher != nil && query.message.hasPromotion && terms[query.sender]?.promotion != true
+            return quote(
+                query, places[query.message.destination], query.message.flightID.flatMap { flights[$0] },
+                isPromotionWithheld: isWithheld)
+        }
     }
 
     /// Forwards a quote without a flight or an offer to pricing, together with the current fare and taxes. Any other
-    /// quote is answered here, because pricing knows neither the offers nor whether a flight can be booked.
-    private func quote(_ query: Received<QuoteRequest>, _ place: Place?, _ flight: SeatedFlight?) -> Disposition {
+    /// quote is answered here, because pricing knows neither offers, terms, nor whether a flight can be booked.
+    private func quote(
+        _ query: Received<QuoteRequest>, _ place: Place?, _ flight: SeatedFlight?, isPromotionWithheld: Bool
+    ) -> Disposition {
         let request = query.message
         guard let (destination, offer) = place else {
             return query.reply(CommandReply.failed(.unknownDestination, "'\(request.destination)' is not registered"))
         }
-        if request.flightID == nil, offer == nil {
+        if request.flightID == nil, offer == nil, !isPromotionWithheld {
             let (fared, delivery) = (QuoteFared(request, destination), query.delivery)
             return .done([
                 .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: ReplyAddress(delivery))
@@ -54,7 +65,7 @@ struct Quotes: Sendable {
             } else {
                 PriceStep.withoutFlight(offer: offer, destination: destination.fare)
             }
-        guard let step else { return query.reply(Unpriced()) }
+        guard let step = step?.forSender(withPromotion: !isPromotionWithheld) else { return query.reply(Unpriced()) }
         let lacksPromotion = request.hasPromotion && !step.offersPromotion
         var quote = Quote(
             destination: destination.destination,

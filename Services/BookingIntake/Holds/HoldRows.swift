@@ -32,8 +32,11 @@ enum HoldRows {
             Set(commands.flatMap(\.hold.flights).map { StoredKey($0.flightID) }), on: connection)
         lockPublishers(publishers, on: connection)
         let known = find(commands.map(\.key), on: connection)
+        let terms = connection.enqueue(PublisherRows.select(publishers))
         let (held, now) = try seatsHeld(by: publishers, on: connection)
-        return HoldBatch(settings: settings, flights: try flights(), known: try known(), held: held, now: now)
+        return HoldBatch(
+            settings: settings, flights: try flights(), known: try known(), held: held,
+            terms: try PublisherRows.read(connection.rows(of: terms)), now: now)
     }
 
     static func find(_ keys: [HoldKey], on connection: isolated PostgresConnection) -> Queued<[HoldKey: Hold]> {

@@ -21,7 +21,9 @@ struct Holds: Sendable {
         let commands = batch.map { (key: HoldKey($0.message.holdID, in: $0), hold: $0.message) }
         let replies = try await database.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             var holds = try HoldRows.lock(commands, settings, on: connection)
-            let replies = commands.map { holds.decide($0.hold, as: $0.key) }
+            let replies = zip(commands, batch).map {
+                holds.decide($0.hold, as: $0.key, hasNameInKey: $1.publisher != nil)
+            }
             HoldRows.insert(holds.new, on: connection)
             return replies
         }

@@ -87,10 +87,12 @@ extension ReceivedRequest: BookingSource {
         return invalidFields == Self.hashedFields(in: problems)
     }
 
-    /// The invalid fields in which a duplicate must equal the original. A missing flight and an unusable address do
-    /// not count, because they are found only when a request is stored.
+    /// The invalid fields in which a duplicate must equal the original. The problems that are found only when a
+    /// request is stored do not count.
     private static func hashedFields(in problems: [Problem]) -> Set<String> {
-        let parsed = problems.filter { $0 != SaleSettings.missingFlight && $0 != .unusableAddress }
+        let parsed = problems.filter {
+            ![SaleSettings.missingFlight, .unusableAddress, .promotionNotInTerms].contains($0)
+        }
         return BookingRequest.comparedNames.intersection(parsed.map(\.field))
     }
 }

@@ -26,7 +26,7 @@ struct RequestBatch: Sendable {
         let requests = distinct.map {
             NewBooking(
                 request: $0.message, publisher: $0.sender, author: $0.delivery.login,
-                hasReplyAddress: ReplyAddress($0.delivery) != nil)
+                hasNameInKey: $0.publisher != nil, hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
         bookings = try Insertion.insert(requests, settings, on: connection)
         for entry in distinct where bookings[entry.message.requestID] != nil { kinds[entry.delivery.id] = .new }
@@ -61,6 +61,7 @@ struct RequestBatch: Sendable {
         let arrivals = entries.filter { kind(of: $0) == .new }.compactMap { bookings[$0.message.requestID] }
         let parties = arrivals.filter {
             $0.flightID != nil || $0.promisedTotal != nil || $0.request.destinationOffer != nil
+                || $0.request.isPromotionWithheld
         }.map { [$0] }
         for booking in try SeatSale.sell(parties, logger: logger, on: connection) {
             bookings[booking.requestID] = booking

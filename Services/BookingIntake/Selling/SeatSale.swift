@@ -82,6 +82,6 @@ extension Sale.Request {
     init(_ new: StoredBooking, holder: String? = nil) {
         self.init(
             booking: new.booking, holdID: new.request.holdID, holder: holder,
-            destinationOffer: new.request.destinationOffer)
+            destinationOffer: new.request.destinationOffer, isPromotionWithheld: new.request.isPromotionWithheld)
     }
 }

@@ -32,7 +32,8 @@ struct TripExchangeCommand: OrderedCommand {
         let publisher = replaced[0].publisher ?? received.sender
         let new = pairs.map {
             NewBooking(
-                request: $0.request, publisher: publisher, author: received.author, formerEmail: $0.replaced.email)
+                request: $0.request, publisher: publisher, author: received.author,
+                hasNameInKey: received.publisher != nil, formerEmail: $0.replaced.email)
         }
         guard let inserted = try Insertion.insertAllOrNone(new, work.sale, on: connection) else {
             return .reply(Self.reused)

@@ -62,6 +62,7 @@ struct CheckoutTests {
     func movedFlight() async throws {
         try await Intake.with { intake in
             try await intake.offer("F", #""base_fare": 105"#)
+            try await intake.setTerms(#""promotion": true"#)
             let held = try await intake.hold("cart", ["F": 3]).answer(as: HoldAnswer.self).flights[0]
             #expect(held.departsAt == Timestamp("2100-01-10T10:00:00Z") && held.promotionDiscount == 11)
             #expect(held.destination == SampleRequest().destination)

@@ -33,6 +33,11 @@ extension Intake {
         return try await handle(SampleMessage("seats.hold." + publisher, JSON.encode(hold)))
     }
 
+    @discardableResult
+    func setTerms(_ fields: String, of publisher: String = "tests") async throws -> CommandReply {
+        try await ask(RoutingKey.publisherSet, #"{"publisher": "\#(publisher)", \#(fields)}"#)
+    }
+
     /// Requests a group, and leaves it pending.
     @discardableResult
     func request(group id: String, _ members: SampleRequest...) async throws -> Disposition {

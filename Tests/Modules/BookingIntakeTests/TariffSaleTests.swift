@@ -92,6 +92,7 @@ struct TariffSaleTests {
     func heldPromotion() async throws {
         try await Intake.with { intake in
             try await intake.offer("A")
+            try await intake.setTerms(#""promotion": true"#)
             try await intake.setTariff(#""promotion": 25"#)
             let held = try await intake.hold("h", ["A": 1]).answer(as: HoldAnswer.self).flights[0]
             #expect(held.price(hasPromotion: true).discount == usualFare / 4)

@@ -29,7 +29,7 @@ struct Reservations {
             switch subject {
             case .booking(let id): [id]
             case .group(let id): groups[id] ?? []
-            case .destination, .flight, .tariff, .seats, .passengers, .person, .erasures: []
+            case .destination, .flight, .tariff, .publisher, .seats, .passengers, .person, .erasures: []
             }
         }
     }

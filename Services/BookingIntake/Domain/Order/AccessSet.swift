@@ -42,7 +42,7 @@ struct AccessSet: Sendable {
             && writes.allSatisfy { subject in
                 switch subject {
                 case .booking, .group: true
-                case .destination, .flight, .tariff, .seats, .passengers, .person, .erasures: false
+                case .destination, .flight, .tariff, .publisher, .seats, .passengers, .person, .erasures: false
                 }
             }
     }

@@ -5,6 +5,8 @@ enum Subject: Hashable, Sendable {
     case destination(String)
     case flight(String)
     case tariff
+    /// The terms of a publisher.
+    case publisher(String)
     /// The subject that all `customer.forget` commands share.
     case erasures
     /// The seats of a flight that `flight.cancel` cancels, or to which it moves passengers.
@@ -22,6 +24,7 @@ enum Subject: Hashable, Sendable {
         case .destination(let name): "destination " + name
         case .flight(let id): "flight " + id
         case .tariff: "all tariff.set"
+        case .publisher(let name): "publisher " + name
         case .erasures: "all customer.forget"
         case .seats(let flight): "seats " + flight
         case .passengers(let flight): "passengers " + flight

@@ -8,12 +8,14 @@ struct HoldBatch {
     var known: [HoldKey: Hold] = [:]
     /// The number of seats that each publisher holds.
     var held: [String: Int] = [:]
+    var terms: [String: PublisherTerms] = [:]
     let now: Timestamp
     /// The holds to store. Refused holds are stored too, so that a redelivery cannot hold seats after the sender has
     /// received a refusal.
     private(set) var new: [Hold] = []
 
-    mutating func decide(_ hold: SeatHold, as key: HoldKey) -> Answer<HoldAnswer> {
+    /// - Parameter hasNameInKey: whether the routing key has the publisher's name.
+    mutating func decide(_ hold: SeatHold, as key: HoldKey, hasNameInKey: Bool = false) -> Answer<HoldAnswer> {
         if let earlier = known[key], [hold.contentHash, Hold.anyContents].contains(earlier.contentHash) {
             return earlier.reply
         }
@@ -24,16 +26,18 @@ struct HoldBatch {
             let problem = "must be an integer from 1 to \(settings.maxHoldSeconds)"
             return .failed(.invalid([Problem(field: "seconds", problem: problem, code: .outOfRange)]))
         }
-        let reply = take(hold.flights, for: key.publisher, until: now.advanced(bySeconds: seconds))
+        let reply = take(
+            hold.flights, for: key.publisher, until: now.advanced(bySeconds: seconds),
+            withPromotion: !hasNameInKey || terms[key.publisher]?.promotion == true)
         let stored = Hold(key: key, contentHash: hold.contentHash, reply: reply)
         known[key] = stored
         new.append(stored)
         return reply
     }
 
-    private mutating func take(_ legs: [SeatHold.Leg], for publisher: String, until end: Timestamp) -> Answer<
-        HoldAnswer
-    > {
+    private mutating func take(
+        _ legs: [SeatHold.Leg], for publisher: String, until end: Timestamp, withPromotion: Bool
+    ) -> Answer<HoldAnswer> {
         var granted: [HoldAnswer.Leg] = []
         for leg in legs {
             let flight = flights[StoredKey(leg.flightID)]
@@ -43,15 +47,17 @@ struct HoldBatch {
             if let flight, let step = flight.step(forSeats: leg.seats) {
                 var held = HoldAnswer.Leg(
                     flightID: leg.flightID, seats: leg.seats, destination: flight.stored.destination,
-                    departsAt: flight.departsAt, fare: step.fare)
+                    departsAt: flight.departsAt, fare: step.forSender(withPromotion: withPromotion).fare)
                 held.originTimeZone = flight.stored.originTimeZone
                 held.destinationTimeZone = flight.stored.destinationTimeZone
                 granted.append(held)
             }
         }
         let total = legs.reduce(held[publisher, default: 0]) { $0 + $1.seats }
-        guard total <= settings.maxHeldSeats else {
-            return .failed(.failed(.tooManyHolds, "a publisher can hold at most \(settings.maxHeldSeats) seats"))
+        let limit = terms[publisher]?.holdSeats ?? settings.maxHeldSeats
+        guard total <= limit else {
+            let detail = "the seats that \(publisher) can hold are limited to \(limit); ask the airline for more"
+            return .failed(.failed(.tooManyHolds, detail))
         }
         held[publisher] = total
         for leg in legs { flights[StoredKey(leg.flightID)]?.held += leg.seats }

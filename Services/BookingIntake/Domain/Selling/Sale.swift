@@ -11,6 +11,8 @@ struct Sale {
         var holder: String?
         /// For a request without a flight, the present steps of its destination's offer, if there is one.
         var destinationOffer: [PriceStep]?
+        /// Whether the request claims a promotion that its publisher's terms do not allow.
+        var isPromotionWithheld = false
         /// The replaced booking, if the request keeps its amounts.
         var keepsFareOf: Booking?
         /// Whether the request replaces a booking that had the promotion.
@@ -54,7 +56,8 @@ struct Sale {
         var seated: [Request] = []
         let pending = party.filter { $0.booking.status == .pending }
         for (request, step) in zip(pending, steps(of: pending)) {
-            if let rejection = takeSeat(for: request, at: step) {
+            if let rejection = takeSeat(for: request, at: step?.forSender(withPromotion: !request.isPromotionWithheld))
+            {
                 rejections[request.booking.number] = rejection
             } else {
                 seated.append(request)
@@ -145,7 +148,7 @@ struct Sale {
         let price = booking.price(at: fare)
         let claimsPromotion = booking.hasPromotion == true && hold == nil && former == nil && !request.replacesPromotion
         if claimsPromotion, step?.offersPromotion == false, booking.promisedTotal != price.total {
-            return Rejection(reason: .noPromotion)
+            return Rejection(reason: .noPromotion, problems: request.isPromotionWithheld ? [.promotionNotInTerms] : [])
         }
         guard booking.hasAgreed(to: price, heldFare: heldFare) else {
             return Rejection(reason: .priceChanged, currentTotal: price.total)

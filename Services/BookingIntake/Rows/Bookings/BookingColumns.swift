@@ -7,6 +7,8 @@ struct NewBooking: Sendable {
     let publisher: String
     /// Who has sent the request; nil if that is unknown.
     var author: String?
+    /// Whether the routing key has the publisher's name, so that its terms decide about the promotion.
+    var hasNameInKey = false
     /// The address of the booking that the request replaces.
     var formerEmail: String?
     /// The group to which the request belongs.
@@ -63,7 +65,9 @@ extension StoredBooking {
         b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
         b.problems, b.accepted_epoch, \(.currency) AS currency,
-        CASE WHEN b.flight_id IS NULL THEN \(.presentSteps(ofDestination: "b.destination")) END AS steps
+        CASE WHEN b.flight_id IS NULL THEN \(.presentSteps(ofDestination: "b.destination")) END AS steps,
+        CASE WHEN b.has_promotion THEN
+            (SELECT promotion FROM publisher_terms WHERE publisher = b.publisher COLLATE "C") END AS may_claim_promotion
         """
 
     /// The new value of `confirmed_as` in an UPDATE of `bookings b` that changes the passenger's details.

@@ -25,6 +25,8 @@ final class StoredBooking: Sendable {
         var holdID: String?
         /// For a booking without a flight that was just inserted, the present steps of its destination's offer.
         var destinationOffer: [PriceStep]?
+        /// For a booking that was just inserted, whether it claims a promotion that its publisher's terms do not allow.
+        var isPromotionWithheld = false
     }
 
     /// The confirmation or rejection.
@@ -102,12 +104,14 @@ final class StoredBooking: Sendable {
     init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {
         let contents = new.request.contents
         let epoch = try row.optionalInt("accepted_epoch")
+        let mayClaimPromotion = try row.optionalBool("may_claim_promotion") == true || !new.hasNameInKey
         booking = try Booking(new, row)
         request = Request(
             acceptedAt: try row.time("accepted_ms"), epoch: epoch, contentHash: new.request.contentHash,
             expiresAt: contents.expiresAt, hashIncludesFieldAliases: true,
             problems: try row.optionalString("problems"),
-            hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID, destinationOffer: try row.steps())
+            hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID, destinationOffer: try row.steps(),
+            isPromotionWithheld: contents.hasPromotion == true && !mayClaimPromotion)
         decision = try row.optionalTime("settled_ms").map { Decision(at: $0, epoch: epoch) }
         cancellation = nil
         customer = booking.email?.lowercased()

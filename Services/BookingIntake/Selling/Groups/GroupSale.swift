@@ -64,7 +64,7 @@ struct GroupSale: Sendable {
                 command.message.requests.map {
                     NewBooking(
                         request: $0, publisher: command.sender, author: command.delivery.login,
-                        groupID: command.message.groupID)
+                        hasNameInKey: command.publisher != nil, groupID: command.message.groupID)
                 }
             }
             var bookings = try Insertion.insert(requests, settings, on: connection)
