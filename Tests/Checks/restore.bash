@@ -21,6 +21,7 @@ restores_by_manual() {
     eval "$1"
     eval "$(block_of "$backups_page" 'Choose your installation' 4)"
     "$2" && eval "$(block_of "$backups_page" Dump 1)" && dumped=$(bookings_in bookings) && mv bookings.dump good.dump || return
+    if [[ $(stat -c %a good.dump) != 600 ]]; then echo "other users can read the dump" && return 1; fi
     if restore_dump; then echo "a missing dump was restored" && return 1; fi
     # The cut is at the zlib header of the last table, because a dump can end with a needless copy of its contents list.
     head -c "$(LC_ALL=C grep -abo $'x\x9c' good.dump | tail -n 1 | cut -d : -f 1)" good.dump >bookings.dump

@@ -53,6 +53,15 @@ def test_no_block_runs_anything_with_an_empty_variable(shell, tmp_path):
     assert not faults, "\n".join(faults)
 
 
+@pytest.mark.parametrize("name", [name for name, block in BLOCKS.items() if re.search("pg_dump|export_definitions", block)])
+def test_dumps_are_written_to_private_files(name):
+    # A lasting umask would make the files unreadable for the servers when the same shell unpacks the next release.
+    block = re.sub(r"\(umask 077 && .*", "", BLOCKS[name])
+    assert "umask" not in block
+    written = set(re.findall(r" >>? (\S+)", _code(re.sub(r'(?s)-c "\n.*?"', "", block))))
+    assert written == set(re.findall(r"install -m 600 /dev/null (\S+)", block))
+
+
 def test_commands_in_the_text_check_their_variables():
     for page in all_pages():
         text = re.sub(r"(?ms)^ *```.*?^ *```", "", page.read_text(encoding="utf-8"))

@@ -91,6 +91,16 @@ def test_database_with_the_administrators_objects_is_restored(operator, restore,
     assert operator.state() == operator.dumped != operator.current
 
 
+def test_only_the_owner_reads_the_dumps(operator):
+    """The restore's last step fails, so that its intermediate files stay."""
+    for name in "bookings.dump.new", "dump.sql":
+        (operator.folder / name).touch()
+        (operator.folder / name).chmod(0o644)
+    operator.paste("umask 022; rm() { false; }\n" + DUMP + RESTORES["single database"])
+    files = [*operator.folder.glob("*.dump"), *operator.folder.glob("*.sql")]
+    assert [file.stat().st_mode & 0o777 for file in files] == [0o600] * 4
+
+
 def test_missing_database_is_restored(operator):
     operator.administer("postgres", "DROP DATABASE bookings")
     assert operator.paste(RESTORES["second database"]) == ["stop", "start"]
