@@ -93,6 +93,7 @@ def places() -> list[tuple[str, str, str]]:
          "".join(each("      - NAME=amqp://caramelo:caramelo@caramelo-rabbitmq:5672/\n", DEFAULT))),
         ("docker-compose.yml", r"dns_sd_configs:\n +- names: \[(.*)\]", ", ".join(ALL)),
         ("Shared/Packaging/stage", r"^readonly SERVICES=\((.*)\)", " ".join(ALL)),
+        ("Shared/Packaging/caramelo-setup", r"^readonly SERVICES=\((.*)\)", " ".join(ALL)),
         ("Shared/Packaging/caramelo.target", r"((?:^Wants=.*\n)+)", wanted_units()),
         ("Shared/Packaging/caramelo@.service", r"says which: (.*)\.$", ", ".join(ALL)),
         ("Shared/Packaging/maintainer/prerm", r"for service in (.*); do", " ".join(ALL)),

@@ -34,11 +34,19 @@ def root(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_package_generates_a_token_once(root: Path) -> None:
+def test_package_generates_a_token_for_each_page_once(root: Path) -> None:
     first = configure_package(root)
-    assert first["stats"] == first["dead-letter"]
+    assert first["stats"] != first["dead-letter"]
     assert len(first["stats"].strip().removeprefix("HTTP_ADMIN_TOKEN=")) == 32
     assert configure_package(root) == first
+
+
+def test_upgrade_keeps_a_shared_token(root: Path) -> None:
+    shared = dict.fromkeys(("stats", "dead-letter"), "HTTP_ADMIN_TOKEN=generated-by-an-earlier-release\n")
+    for service, text in shared.items():
+        (root / f"etc/caramelo/{service}.token").touch(0o600)
+        (root / f"etc/caramelo/{service}.token").write_text(text)
+    assert configure_package(root) == shared
 
 
 @pytest.mark.parametrize("path, prefix, generated", [

@@ -11,6 +11,8 @@ trap finish EXIT
 trap 'exit 130' INT TERM HUP
 # shellcheck source=Tests/Checks/steps.bash
 source Tests/Checks/steps.bash
+# shellcheck source=Tests/Checks/stranger.bash
+source Tests/Checks/stranger.bash
 
 finish() {
     trap '' INT TERM HUP
@@ -23,6 +25,8 @@ finish() {
 inside() {
     chroot "$root" env -i HOME=/root PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin DEBIAN_FRONTEND=noninteractive "$@"
 }
+
+as_stranger() { inside setpriv --reuid nobody --regid nogroup --clear-groups env HOME=/nonexistent "$@"; }
 
 # Sets a variable in a file of settings: set_variable FILE NAME VALUE
 set_variable() {
@@ -78,13 +82,16 @@ configure() {
     for index in "${!services[@]}"; do set_variable "${services[index]}" HTTP_PORT $((port + index)); done
 }
 
+page_of() { echo "http://127.0.0.1:$(sed -n 's/^HTTP_PORT=//p' "$root/etc/caramelo/$1.env")"; }
+
+token_of() { sed 's/^HTTP_ADMIN_TOKEN=//' "$root/etc/caramelo/$1.token"; }
+
 # opens_with_generated_token SERVICE PATH
 opens_with_generated_token() {
-    local file=$root/etc/caramelo/$1.token page
-    page=http://127.0.0.1:$(sed -n 's/^HTTP_PORT=//p' "$root/etc/caramelo/$1.env")$2
-    [[ $(stat -c %a "$file") == 600 && $(curl -s --noproxy '*' -o /dev/null -w '%{http_code}' "$page") == 303 ]] &&
-        [[ $(sed 's/^HTTP_ADMIN_TOKEN=/Authorization: Bearer /' "$file" |
-            curl -s --noproxy '*' -H @- -o /dev/null -w '%{http_code}' "$page") == 200 ]]
+    local page
+    page=$(page_of "$1")$2
+    [[ $(stat -c %a "$root/etc/caramelo/$1.token") == 600 && $(page_status "$page" "$(token_of "$1")") == 200 ]] &&
+        [[ $(curl -s --noproxy '*' -o /dev/null -w '%{http_code}' "$page") == 303 ]]
 }
 
 start_services() {
