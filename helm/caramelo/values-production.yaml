@@ -32,6 +32,10 @@ networkPolicy:
   kedaFrom:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: keda}}
 
+# Finds faults that the services cannot see, such as a publisher's missing queue. It needs the key `management` in
+# rabbitmq.urlSecret.
+doctor: {enabled: true}
+
 monitoring:
   enabled: true
   dashboards: {enabled: true}

@@ -100,7 +100,7 @@ services:
 rabbitmq:
   # true: a single node in the cluster, to try it. false: your own broker.
   bundled: true
-  # For your own broker: the Secret with its AMQP URLs. Each service has its own user (files/definitions.json), so the
+  # For your own broker: the Secret with its AMQP URLs. Each service has its own user (files/permissions.json), so the
   # Secret has a URL under each service's name. It also has one under `upstream` or `operator` for `helm test`, one
   # under `chaos` for the chaos Job, and one under `management` for KEDA, such as
   # http://user:password@host:15672/vhost. Separate the AMQP URLs of a cluster's nodes by commas.
@@ -261,9 +261,9 @@ deadLetterPage:
   # client's address. Empty: after three wrong tokens, everybody who comes through the ingress has to wait.
   trustedProxies: []
 
-# The statistics and the health page, on the operations port of stats; the keys are as above. With the same Secret one
-# login works for both services, but then everybody who may see the statistics may change dead letters. A first
-# installation with the bundled broker and database generates a token, unless bundledSecret is set.
+# The statistics and the health page, on the operations port of stats; the keys are as above. Use another token than for
+# the dead letters, or everybody who may see the statistics may change them. A first installation with the bundled
+# broker and database generates a token, unless bundledSecret is set.
 figuresPage:
   tokenSecret: ""
   trustedProxies: []

@@ -44,6 +44,12 @@ def by_key(objects: list[dict]) -> dict:
     return {chart.key(found): found for found in objects}
 
 
+def token_sources(objects: list[dict], service: str = "stats") -> list[dict]:
+    """The keys of Secrets from which a service gets the token of its pages."""
+    container = by_key(objects)["Deployment", f"caramelo-{service}"]["spec"]["template"]["spec"]["containers"][0]
+    return [variable["valueFrom"]["secretKeyRef"] for variable in container["env"] if variable["name"] == "HTTP_ADMIN_TOKEN"]
+
+
 def difference(actual: object, expected: object, path: str = "") -> str:
     """Describes the first difference between two objects; empty if they are equal."""
     if isinstance(actual, dict) and isinstance(expected, dict):

@@ -16,7 +16,7 @@ follow() (
     cd "$scratch/operator" || exit
     trap 'jobs -p | xargs -r kill' EXIT
     if [[ $commands == *port-forward* ]]; then
-        commands+=$'\n'"eventually health_page_has secret-OF-16-CHARACTERS 'All is well'"
+        commands+=$'\n'"eventually health_page_has \"\$(url page token)\" 'All is well'"
     fi
     eval "$commands"
 )
