@@ -66,9 +66,9 @@ document:
       outcome, and its id remains unused.
 
       **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
-      order. The same applies to commands that set the tariff, or the same flight or destination. If a booking's request is
-      still queued or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events
-      can arrive in any order; the field `change` identifies the latest version of a booking.
+      order. The same applies to commands that set the tariff, or the same flight, destination or publisher. If a booking's
+      request is still queued or pending, a command about the booking waits for the outcome. A replayed dead letter arrives
+      late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
 
       A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
   defaultContentType: application/json
@@ -132,7 +132,7 @@ codes:
   sale_closed: The flight's `sale_ends_at` has passed, or the flight or destination has no price yet.
   flight_full: The flight has too few free seats.
   price_changed: The new flight costs more than the booking, and the key has a publisher's name.
-  too_many_holds: The publisher would hold more than `HOLD_MAX_SEATS` seats.
+  too_many_holds: The publisher would hold more seats than its terms or `HOLD_MAX_SEATS` allow. Ask the airline.
   seats_below_taken: The new number of seats is less than the number of seats taken or held.
   seats_taken: The flight's destination or origin cannot be replaced, because seats are taken or held.
   tariff_changed: The stored tariff is not the revision in `replaces`. Get it with `query.tariff`, and edit it again.

@@ -16,7 +16,7 @@ def test_examples(client):
     client.assert_answer("booking.request", BOOKING | flown | {"destination": "Cali", "flight_id": "flown"}, status="confirmed")
     client.schedule("flown", days=-1, seats=1, force=True)
     client.assert_refused("booking.cancel", flown, "flight_departed")
-    for name in ("destination.set", "flight.schedule", "seats.hold"):
+    for name in ("destination.set", "flight.schedule", "flight.reschedule", "seats.hold"):
         for body in CONTRACT.examples(name).values():
             client.assert_answer(name, body, ok=True)
     for body in CONTRACT.examples("booking.request").values():

@@ -47,6 +47,10 @@ def test_flights(client):
     client.assert_refused("flight.schedule", {**flight, "destination": "Macondo", "revision": 6}, "unknown_destination")
     client.assert_refused("flight.schedule", {**flight, "destination": "Leticia", "revision": 6}, "seats_taken")
     client.assert_invalid("flight.schedule", {**flight, "flight_id": None, "seats": "1"}, "flight_id", "seats")
+    delay = {"flight_id": flight["flight_id"], "departs_at": in_days(9)}
+    client.assert_answer("flight.reschedule", {**delay, "revision": 1}, ok=True, superseded=True)
+    client.assert_refused("flight.reschedule", {**delay, "flight_id": "nowhere"}, "unknown_flight")
+    client.assert_invalid("flight.reschedule", {**delay, "base_fare": 0}, "base_fare")
     client.schedule("departed", days=-1, seats=0)
     for destination, label, reason in (("Cali", "refused", "flight_full"), ("Leticia", "refused", "wrong_destination"),
                                        ("Cali", "departed", "flight_departed"), ("Cali", "none", "unknown_flight")):

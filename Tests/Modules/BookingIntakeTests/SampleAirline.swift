@@ -20,6 +20,8 @@ struct SampleAirline {
         self.intake = intake
         let zone = #"{"destination": "Cali", "time_zone": "America/Bogota"}"#
         try await send(SampleMessage(RoutingKey.destinationSet, zone))
+        let terms = #"{"publisher": "shop", "promotion": true, "hold_seats": 9}"#
+        try await send(SampleMessage(RoutingKey.publisherSet, terms))
         for n in 0...3 {
             let flight = """
                 {"flight_id": "F\(n)", "destination": "Cali", "departs_at": "2100-01-10T10:00:00Z", "seats": 50,
@@ -51,6 +53,8 @@ struct SampleAirline {
             case "trip.exchange": #""requests": [{\#(passenger("new\(n)", n)), "replaces": "b\#(n)"}]"#
             case "destination.set": #""destination": "Cali", "tax": \#(n)"#
             case "flight.schedule": #""flight_id": "F0", "seats": 1\#(n)"#
+            case "flight.reschedule": #""flight_id": "F0", "departs_at": "2100-01-10T10:0\#(n):00Z""#
+            case "publisher.set": #""publisher": "shop", "hold_seats": \#(n)"#
             case "tariff.set": #""rules": [], "round_to": \#(n)"#
             case "flight.cancel": #""flight_id": "F\#(n)""#
             case "customer.forget": #""email": "p\#(n)@example.com", "force": true"#
@@ -88,7 +92,7 @@ struct SampleAirline {
             SELECT coalesce(string_agg(line, E'\\n' ORDER BY line), '') AS state FROM (
                 SELECT b::text FROM bookings b WHERE status <> 'rejected' UNION ALL SELECT f::text FROM flights f
                 UNION ALL SELECT d::text FROM destinations d UNION ALL SELECT h::text FROM held_seats h
-                UNION ALL SELECT c::text FROM comments c
+                UNION ALL SELECT c::text FROM comments c UNION ALL SELECT t::text FROM publisher_terms t
                 UNION ALL (SELECT (tariff::jsonb - 'revision')::text FROM tariffs ORDER BY revision DESC LIMIT 1)) AS lines(line)
             """)
         return State(rows: try rows[0].string("state"), mails: mails)

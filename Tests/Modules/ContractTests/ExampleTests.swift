@@ -19,7 +19,8 @@ import Testing
         "booking.accepted": BookingAccepted.self, "query.tariff.answer": Tariff.self,
         "query.tariff_revision.answer": TariffRevision.self, "query.tariff_preview.answer": TariffPreview.self,
         "query.prices.answer": PriceList.self, "tariff.offers": PricingTask.self, "tariff.steps": PricingTask.self,
-        "tariff.comparison": PricingTask.self,
+        "tariff.comparison": PricingTask.self, "query.publishers.answer": PublisherList.self,
+        "query.holders.answer": HolderList.self,
     ]
 
     @Test("each published example survives decoding and encoding", arguments: types.keys)

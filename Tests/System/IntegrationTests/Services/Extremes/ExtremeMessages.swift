@@ -134,14 +134,14 @@ struct ExtremeMessages {
             case ("preview", _), ("dry_run", _): copy[field] = false
             // The example's values would cause a refusal, regardless of the extreme value in another field.
             case ("expected_total", _): copy[field] = nil
-            case ("arrives_at", _) where key == "flight.schedule": copy[field] = nil
+            case ("arrives_at", _) where key.hasPrefix("flight."): copy[field] = nil
             case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMarker
             case _ where key.hasPrefix("dead-letter.") && deadLetterFields.contains(field):
                 copy[field] = value is String ? placeholder(for: field) as Any : [placeholder(for: field)]
             case (_, let text as String):
                 let isID =
                     field.hasSuffix("_id") || ["email", "move_to", "replaces"].contains(field)
-                    || key == "destination.set"
+                    || ["destination.set", "publisher.set"].contains(key)
                 if isID { copy[field] = "\(serialMarker)-\(text.trimmingCharacters(in: .whitespaces))" }
             case (_, let ids as [String]) where ["request_ids", "move_to"].contains(field):
                 copy[field] = ids.map { "\(serialMarker)-\($0)" }

@@ -32,7 +32,7 @@ extension ExtremeSender {
         let flights = Set(messages.flatMap { $0.texts(of: "flight_id") + $0.texts(of: "move_to") })
         let schedule = #""destination": "San Andrés", "departs_at": "2100-01-01T00:00:00Z", "seats": 100"#
         try await send("flight.schedule", flights.map { #"{"flight_id": "\#($0)", \#(schedule)}"# })
-        if ["booking.request", "booking.group", "booking.record", "seats.hold"].contains(key) {
+        if ["booking.request", "booking.group", "booking.record", "seats.hold", "flight.reschedule"].contains(key) {
             return messages.map(\.body)
         }
 
