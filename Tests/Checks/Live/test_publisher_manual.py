@@ -94,6 +94,22 @@ def shop(running, tmp_path):
         connection.channel().queue_delete(shop.queue)
 
 
+def test_list_shows_the_terms(shop):
+    def listed(options=""):
+        output = shop.run(f"bookings publisher list {options}")
+        assert "are unknown" not in output
+        return [" ".join(line.split()) for line in output.splitlines() if shop.name in line]
+
+    # The list waits only briefly for the terms, so it is repeated until it has them.
+    assert eventually(listed)[0].endswith(" no 0 2,000 (default)")
+    shop.run(*shop.commands("Set a publisher's terms"), f"bookings publisher set {shop.name}-kiosk --promotion")
+    own, other = eventually(listed)
+    assert own.endswith(" yes 0 40") and other == f"{shop.name}-kiosk no login yes 0 2,000 (default)"
+    (row,) = map(json.loads, eventually(lambda: listed("--json")))
+    assert row.items() >= {"status": "active", "promotion": True, "hold_seats": 40, "has_own_limit": True, "seats_held": 0}.items()
+    assert [json.loads(line)["status"] for line in eventually(lambda: listed("--json --all"))] == ["active", "no login"]
+
+
 def test_paused_publisher_publishes_nothing_and_loses_nothing(shop):
     listener = shop.connect(shop.password)
     assert shop.may_book(listener, 1) and shop.may_book(listener, 2), "a new publisher can publish"

@@ -81,6 +81,14 @@ struct AdminOptions: ParsableArguments {
         return VirtualHost(api: api, name: try vhost ?? name ?? BrokerAddresses.find()[0].vhost)
     }
 
+    /// A client for queries to the services; nil unless `AMQP_URL` has a login for the same virtual host.
+    func serviceClient() -> BookingClient? {
+        guard BrokerAddresses.variable("AMQP_URL") != nil, let addresses = try? BrokerAddresses.find(),
+            vhost ?? addresses[0].vhost == addresses[0].vhost
+        else { return nil }
+        return BookingClient(addresses: addresses, name: Broker.ownName)
+    }
+
     func print(_ text: String, orJSON value: some Encodable) {
         if json { Output.standard.line(JSON.encode(value)) } else { Output.standard.line(text.printable) }
     }

@@ -1,5 +1,4 @@
 import ArgumentParser
-import CarameloAMQP
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
@@ -39,6 +38,10 @@ extension PublisherCommand {
                     PublisherAccount(name: name), hasBookings: hasBookings == true, handsOver: handOver)
                 admin.print("\(name): \(password)", orJSON: ["name": name, "password": password])
             }
+            if !admin.json, !handOver {
+                Output.error.line(
+                    "A new name has no promotion. To allow it: bookings publisher set \(name) --promotion")
+            }
             guard hasBookings == nil else { return }
             Output.error.line(
                 "The statistics could not be asked for earlier bookings in this name. If a publisher of that name was "
@@ -47,10 +50,7 @@ extension PublisherCommand {
 
         /// Returns nil if the statistics of the virtual host can't be asked.
         private func hasBookings() async -> Bool? {
-            guard BrokerAddresses.variable("AMQP_URL") != nil, let addresses = try? BrokerAddresses.find(),
-                admin.vhost ?? addresses[0].vhost == addresses[0].vhost
-            else { return nil }
-            let client = BookingClient(addresses: addresses, name: Broker.ownName)
+            guard let client = admin.serviceClient() else { return nil }
             var answer: Answer<Report>?
             if (try? await client.isConsumed(QueueName.forecasts, within: .zero)) == true {
                 answer = try? await client.ask(ReportQuery(), of: name, timeout: Self.timeout)

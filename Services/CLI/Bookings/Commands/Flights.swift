@@ -15,6 +15,8 @@ struct Flights: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show a flight with its price and its free seats.",
             discussion: """
+                Operators and clerks also see which publishers hold seats, and when their last holds expire.
+
                 If the tariff affects the flight, an operator also sees the price steps by time and load, with an arrow \
                 at the present step. Each step names the rules that begin (+) or end (−) with it.
                 """)
@@ -28,7 +30,9 @@ struct Flights: AsyncParsableCommand {
                 show(flight)
                 shown = flight
             }
-            if let shown, shown.hasOpenSale { try await broker.lookUp { await $0.explainPrice(of: shown) } }
+            guard let shown else { return }
+            if shown.seatsHeld ?? 0 > 0 { try await broker.lookUp { await $0.listHolders(of: shown) } }
+            if shown.hasOpenSale { try await broker.lookUp { await $0.explainPrice(of: shown) } }
         }
 
         private func show(_ flight: Flight) {
