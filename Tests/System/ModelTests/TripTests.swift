@@ -153,6 +153,18 @@ struct TripTests {
         #expect(replies == [isNamed ? .refused("invalid_request") : .done])
     }
 
+    @Test("trips for an existing installation do not depend on the publishers' terms", arguments: [false, true])
+    func unknownTerms(allowsRelease20: Bool) {
+        var maker = TripMaker(seed: 1, prefix: "p", destination: "Cartagena")
+        maker.allowsRelease20 = allowsRelease20
+        let trips = (0..<100).map { _ in maker.next(email: "a@example.com") }.filter(\.isNamed)
+        let discounted = trips.flatMap { $0.finalState.sales.joined() }.filter { request in
+            request.fields["replaces"] != nil && request.fields["has_promotion"] == .flag(true)
+        }
+        #expect(discounted.contains { $0.keptFare != nil })
+        #expect(discounted.allSatisfy { $0.keptFare != nil } == allowsRelease20)
+    }
+
     @Test("the ledger has each sale and refund once, and equals the report")
     func ledger() throws {
         let trip = trip(.cancel(["t.1"]))

@@ -49,8 +49,8 @@ package final class Session: Sendable {
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
     ///   - zone: the `REPORT_TIME_ZONE` to assume if the installation has not chosen one.
     ///   - scope: the kinds of chains that may be sent.
-    ///   - changesTariff: whether the run may replace the tariff. That needs a private, new database, and replicas that
-    ///     all support tariffs.
+    ///   - changesTariff: whether the run may replace the tariff, and set its publishers' terms. That needs a private,
+    ///     new database, and replicas that all support both.
     package init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
         timeout: Duration = .seconds(120), scope: ChainMaker.Scope, changesTariff: Bool = false
@@ -144,6 +144,7 @@ package final class Session: Sendable {
             history.setup.append(try await load.setUp(step))
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
+        if changesTariff { try await Publishers.allowPromotion(by: client, timeout: Load.longTimeout) }
         let isPrivate = setup.deployment == nil
         let requiresFlight = isPrivate ? (setup.requiresFlight ? true : nil) : try await detectRequiredFlight()
         history.rules = .init(requiresFlight: requiresFlight, currency: translator.currency)

@@ -32,6 +32,7 @@ struct WholeSystemTests {
             async let sampling = sampler.run()
             let addresses = try AMQPAddress.list(system.environment["AMQP_URL"] ?? "")
             let publishers = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
+            try await Publishers.allowPromotion(by: system.client, timeout: .hang)
             let sender = ChainSender(addresses, translator)
             defer { sender.stop() }
             let tripSender = TripSender(

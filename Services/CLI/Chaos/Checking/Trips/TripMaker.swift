@@ -13,7 +13,8 @@ package struct TripMaker: Sendable {
     package var followsRequests = false
     /// Whether the commands must have the same effect in release 1.4.
     package var isUpgrading = false
-    /// Whether the commands must have the same effect in release 2.0.
+    /// Whether the commands must have the same effect in release 2.0, and under any terms. Otherwise the publishers
+    /// need the promotion.
     package var allowsRelease20 = false
     private var random: SeededGenerator
     private let prefix: String

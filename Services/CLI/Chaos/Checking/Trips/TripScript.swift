@@ -15,8 +15,8 @@ struct TripScript {
     private let holdSeconds: Int?
     /// Whether replacements state their pet and promotion, which release 1.4 does not take from the replaced booking.
     var statesAllValues = false
-    /// Whether to omit the commands that only release 2.0 accepts from a publisher: a move to a flight with a higher
-    /// pet tax, and a new promotion on a kept fare.
+    /// Whether to omit the publisher's commands whose effect can differ in release 2.0: a move to a flight with a higher
+    /// pet tax, and any promotion except one that a kept fare had. No command then depends on the publisher's terms.
     var allowsRelease20 = false
     private var serial = 0
     private var requests = 0
@@ -154,20 +154,13 @@ struct TripScript {
 
     /// Adds an exchange whose requests name no flight, usually with `keep_fare`.
     private mutating func exchangeOnSameFlights(_ ids: [String]) {
-        var requests = replacements(for: ids, on: returnFlight)
         let keepsFare = random.happens(70)
-        for (index, id) in ids.enumerated() {
-            requests[index].fields["flight_id"] = nil
-            guard keepsFare else { continue }
-            requests[index].keptFare = state.paid[id]
-            if allowsRelease20, trip.isNamed, state.addsPromotion(requests[index]) {
-                requests[index].fields["has_promotion"] = .flag(false)
-            }
-        }
+        var requests = replacements(for: ids, on: returnFlight, keepsFare: keepsFare)
+        for index in requests.indices { requests[index].fields["flight_id"] = nil }
         add(.trip(.exchange(requests)))
     }
 
-    private mutating func replacements(for ids: [String], on flight: String) -> [SentRequest] {
+    private mutating func replacements(for ids: [String], on flight: String, keepsFare: Bool = false) -> [SentRequest] {
         ids.map { id in
             var request = request(name: state.view.members[id]?.details.name ?? "", on: flight)
             request.fields["replaces"] = .text(id)
@@ -177,6 +170,10 @@ struct TripScript {
                 } else if random.happens(40) {
                     request.fields[name] = nil
                 }
+            }
+            if keepsFare { request.keptFare = state.paid[id] }
+            if allowsRelease20, trip.isNamed, !keepsFare || state.addsPromotion(request) {
+                request.fields["has_promotion"] = .flag(false)
             }
             return request
         }
