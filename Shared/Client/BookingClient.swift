@@ -29,12 +29,17 @@ public final class BookingClient: Sendable {
     ///   - addresses: the nodes of one cluster; at least one.
     ///   - name: your program's name, which the broker shows to operators. It is also the `app_id` of your messages.
     public convenience init(addresses: [AMQPAddress], name: String) {
-        self.init(addresses: addresses, name: name, isClerk: false)
+        self.init(addresses: addresses, name: name, as: .program)
     }
 
-    /// - Parameter isClerk: whether a person uses the client, whose login the ledger then records with each sale.
-    package convenience init(addresses: [AMQPAddress], name: String, isClerk: Bool) {
-        self.init(addresses: addresses, name: name, as: isClerk ? .clerk : .program) { role, observer in
+    /// Creates a client for a person, whose login the ledger records with each sale.
+    /// - Parameter publisher: the owner of the sales, whose terms also apply to quotes; nil for the program's name.
+    package convenience init(addresses: [AMQPAddress], name: String, sellingFor publisher: String?) {
+        self.init(addresses: addresses, name: publisher ?? name, as: .clerk(publisher.map(PublisherScope.init)))
+    }
+
+    private convenience init(addresses: [AMQPAddress], name: String, as user: Sender.Role) {
+        self.init(addresses: addresses, name: name, as: user) { role, observer in
             BrokerConnection(name, to: addresses, role: role, maxBackoff: .seconds(2), report: observer)
         }
     }

@@ -1,7 +1,7 @@
 import CarameloContract
 
 /// Limits commands and queries to one publisher's bookings.
-package struct PublisherScope: Sendable {
+package struct PublisherScope: Sendable, Equatable {
     /// How a message can be restricted to one publisher.
     package enum Reach: Sendable, Equatable {
         /// This routing key restricts the message to the publisher's bookings.
@@ -17,8 +17,8 @@ package struct PublisherScope: Sendable {
     package let name: String
 
     private static let catalog = [
-        RoutingKey.queryQuote, RoutingKey.queryDestination, RoutingKey.queryDestinations, RoutingKey.queryFlight,
-        RoutingKey.queryFlights, RoutingKey.queryChanges, RoutingKey.destinationSet, RoutingKey.flightSchedule,
+        RoutingKey.queryDestination, RoutingKey.queryDestinations, RoutingKey.queryFlight, RoutingKey.queryFlights,
+        RoutingKey.queryChanges, RoutingKey.destinationSet, RoutingKey.flightSchedule, RoutingKey.flightReschedule,
     ]
 
     /// - Parameter name: is truncated and sanitised in the same way as the services treat an `app_id`.
@@ -41,9 +41,9 @@ extension BookingClient {
     /// Sends a command or query that is restricted to one publisher's bookings, and returns the reply. Another
     /// publisher's booking gets the refusal `not_found`.
     ///
-    /// Use this method with a shared login, such as `operator`; a publisher's login is always restricted. Messages
-    /// about fares and flights are sent without a restriction. In all other respects, the method works like
-    /// ``ask(_:timeout:)``.
+    /// Use this method with a shared login, such as `operator`; a publisher's login is always restricted. A quote has
+    /// that publisher's promotion. Other messages about fares and flights are sent without a restriction. In all other
+    /// respects, the method works like ``ask(_:timeout:)``.
     /// - Throws: ``ClientError/unsendable(_:)`` for a message that cannot be restricted to one publisher, such as
     ///   `ForecastQuery`, or ``ClientError/refused(_:)`` if the login may not act for the publisher.
     public func ask<Question: Answerable>(

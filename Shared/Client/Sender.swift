@@ -6,13 +6,14 @@ import CarameloLocking
 ///
 /// A publisher's login books under its own name, and uses the routing keys that end with that name. With a shared
 /// login, such as `upstream`, the publisher is the client's name. Requests then omit `user_id`, because the services
-/// would prefer it to that name. A clerk's requests have it, with a header that preserves the name.
+/// would prefer it to that name. A clerk's requests have it, with a header that preserves the name. A clerk who sells
+/// for a publisher uses the routing keys that end with that publisher's name.
 final class Sender: Sendable {
     /// Who uses the client.
-    enum Role {
+    enum Role: Equatable {
         case program
-        /// A person, whose login the ledger records with each sale.
-        case clerk
+        /// A person, whose login the ledger records with each sale, and the publisher for which that person sells.
+        case clerk(PublisherScope?)
         /// One of Caramelo's services, whose login is never a publisher's.
         case service
     }
@@ -30,7 +31,8 @@ final class Sender: Sendable {
     let login: String
     private let name: String
     private let role: Role
-    private let isNeverPublisher: Bool
+    /// Whether the login is a service's, or one of the broker's standard users.
+    let isNeverPublisher: Bool
     private let state: Locked<State>
 
     /// The logins that never belong to a publisher. Inspecting their queues would only add an error to the broker's
@@ -64,7 +66,12 @@ final class Sender: Sendable {
 
     /// Whether ``hasOwnQueue`` must be known before a message is published.
     static func needsOwnQueueCheck(for message: ClientMessage) -> Bool {
-        keysThatStorePublisher.contains(message.routingKey) || RoutingKey.needsPublisherName(message.routingKey)
+        keysThatStorePublisher.contains(message.routingKey) || isSentWithName(message.routingKey)
+    }
+
+    /// Whether a publisher adds its name to a key: if it must, or if the name affects the reply, as in a quote.
+    private static func isSentWithName(_ key: String) -> Bool {
+        RoutingKey.needsPublisherName(key) || RoutingKey.hasPublisherForm(key)
     }
 
     /// Whether the client's name must become the message's publisher, instead of a shared login. A
@@ -81,16 +88,21 @@ final class Sender: Sendable {
     func publication(of message: ClientMessage, replyTo: String?) -> Publication {
         let publication = message.publication(by: name, replyTo: replyTo)
         guard message.isOwnCommand else { return publication }
-        let key = message.routingKey
         var sent = publication.message
         let needsName = !isPublisher && Self.usesPublisherName(message)
-        if !state.withLock(\.isLoginRefused), role == .clerk || !needsName {
-            sent.login = login
-            if needsName { sent.headers[Contract.publisherHeader.name] = .text(Contract.publisherHeader.value) }
+        let isClerk = if case .clerk = role { true } else { false }
+        if !state.withLock(\.isLoginRefused), isClerk || !needsName { sent.login = login }
+        if isClerk, needsName { sent.headers[Contract.publisherHeader.name] = .text(Contract.publisherHeader.value) }
+        return Publication(sent, to: publication.exchange, routingKey: routingKey(for: message.routingKey))
+    }
+
+    private func routingKey(for key: String) -> String {
+        if case .clerk(let publisher?) = role, key == RoutingKey.queryQuote || Self.keysThatStorePublisher.contains(key)
+        {
+            return RoutingKey.own(key, of: publisher.name)
         }
         let hasNamedKeys = state.withLock { $0.hasOwnQueue == true || $0.isPlainKeyRefused }
-        let isNamed = hasNamedKeys && RoutingKey.needsPublisherName(key)
-        return Publication(sent, to: publication.exchange, routingKey: isNamed ? RoutingKey.own(key, of: login) : key)
+        return hasNamedKeys && Self.isSentWithName(key) ? RoutingKey.own(key, of: login) : key
     }
 
     /// Returns a refused message with the login at the end of its routing key, and uses such keys from now on.

@@ -46,10 +46,7 @@ extension PublisherScope {
     /// Returns a warning if the outcome belongs to a booking of a different publisher.
     func remark(on outcome: BookingOutcome) -> String? {
         guard let owner = outcome.publisher, owner != name else { return nil }
-        let reason =
-            owner == "unknown"
-            ? "only the login \(name) can book in that name" : "the same request was sent before in that name"
-        return
-            "bookings: request \(outcome.requestID.printable) belongs to \(owner.printable), not to \(name): \(reason)."
+        return "bookings: request \(outcome.requestID.printable) belongs to \(owner.printable), not to \(name): "
+            + "the same request was sent before in that name."
     }
 }

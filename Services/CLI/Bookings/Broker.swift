@@ -9,7 +9,7 @@ struct Broker: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Act for this publisher: book in its name, and limit other subcommands to its bookings. "
+            "Act for this publisher: book in its name and on its terms, and limit other subcommands to its bookings. "
                 + "A subcommand that can't be limited to one publisher rejects this option.",
             valueName: "name"))
     var publisher: String?

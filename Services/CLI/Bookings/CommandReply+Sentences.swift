@@ -31,7 +31,9 @@ extension CommandReply {
         case .erased: "The passenger's data was erased, so the booking can't be given a name, address or comment"
         case .wrongOrigin: "The other flight departs from a different origin"
         case .saleClosed: "The sale is closed, or there is no price yet"
-        case .priceChanged: "The other flight costs more, so only an operator can move the booking"
+        case .priceChanged: "The other flight costs more, so only the airline can move the booking"
+        case .tooManyHolds:
+            "The publisher would hold too many seats: the airline's operator sets the limit with `bookings publisher set`"
         case .tariffChanged: "Somebody has changed the tariff in the meantime: see `bookings changes --tariff`"
         default:
             "The command was refused: \((detail ?? code?.rawValue ?? "no reason was given").printable)"

@@ -50,7 +50,7 @@ package struct BrokerOptions: ParsableArguments, Sendable {
         var status: ExitCode
         do throws(ClientError) {
             let addresses = try BrokerAddresses.find(option: url)
-            let client = BookingClient(addresses: addresses, name: publisher ?? name, isClerk: true)
+            let client = BookingClient(addresses: addresses, name: name, sellingFor: publisher)
             let notice = Task.after(.seconds(1)) { Output.error.line("Waiting for the broker.") }
             defer { notice.cancel() }
             try await client.connect(timeout: connectTimeout)

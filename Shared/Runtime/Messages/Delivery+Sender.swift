@@ -7,19 +7,22 @@ extension Delivery {
     package var publisher: String { verifiedPublisher ?? Self.publisher(message.appID) }
 
     /// The ``publisher``, unless the message only claims that name in its `app_id`.
-    package var verifiedPublisher: String? {
-        let header = Contract.publisherHeader
-        return nameInKey ?? (message.headers[header.name]?.text == header.value ? nil : userID)
-    }
+    package var verifiedPublisher: String? { nameInKey ?? (isFromClerk ? nil : userID) }
 
     /// The sender's login, as verified by the broker; `nil` if it is unknown.
     package var login: String? { userID ?? nameInKey }
 
     /// The names that no `app_id` may claim after this message. A name in a restricting key is not reserved, because
-    /// shared logins combine keys such as `seats.hold.NAME` with requests that have the name as their `app_id`.
+    /// shared logins combine keys such as `seats.hold.NAME` with requests that have the name as their `app_id`. Nor
+    /// does a clerk's sale for a publisher reserve that name, because the publisher may use such a login.
     package var reservedNames: [String] {
         let isAlias = RouteTable.find(routingKey)?.route.named?.isAlias == true
-        return [userID, isAlias ? nameInKey : nil].compactMap(\.self)
+        return [userID, isAlias && !isFromClerk ? nameInKey : nil].compactMap(\.self)
+    }
+
+    /// Whether the `user_id` names only the seller, and not the publisher.
+    private var isFromClerk: Bool {
+        message.headers[Contract.publisherHeader.name]?.text == Contract.publisherHeader.value
     }
 
     private var nameInKey: String? { RouteTable.find(routingKey)?.publisher.map(Self.publisher) }

@@ -42,7 +42,8 @@ struct ImportRun: Sendable {
         let otherLogin: String?
         do throws(ClientError) {
             client = BookingClient(
-                addresses: try BrokerAddresses.find(option: broker.options.url), name: broker.name, isClerk: true)
+                addresses: try BrokerAddresses.find(option: broker.options.url), name: Broker.ownName,
+                sellingFor: broker.publisher)
             try await client.connect(timeout: broker.options.connectTimeout)
             otherLogin = try await broker.otherLogin(of: client)
         } catch {

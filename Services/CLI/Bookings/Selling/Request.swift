@@ -9,7 +9,9 @@ import FoundationEssentials
 
 /// The options of `request` and `quote` that change the price.
 struct FareOptions: ParsableArguments {
-    static let fullPriceAdvice = "To book at the full price, omit --promotion."
+    static let fullPriceAdvice =
+        "To book at the full price, omit --promotion. A publisher has the promotion only if the airline's operator "
+        + "has allowed it with `bookings publisher set`."
 
     @Flag(help: "The passenger travels with a pet.")
     var pet = false

@@ -16,7 +16,10 @@ enum ImportAdvice {
 
     static func rejected(_ reason: BookingOutcome.Reason, problems: [Problem] = []) -> String {
         if problems.contains(where: \.isMissingFlight) { return "enter a flight in the column flight_id" }
-        if reason == .noPromotion { return "to book at the full price, set has_promotion to no" }
+        if reason == .noPromotion {
+            return "to book at the full price, set has_promotion to no; a publisher can ask the airline's operator to "
+                + "allow the promotion (bookings publisher set)"
+        }
         if reason.concernsFlight { return "choose another flight" }
         return switch reason {
         case .unknownDestination: "correct the destination, or register it (bookings destination set)"
