@@ -27,7 +27,8 @@ INTRODUCTION = """\
 Commands and queries go to the exchange `bookings`, with the routing key below. [Publishing](../integrating/publishing.md)
 describes the rules that apply to all messages.
 
-The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher.
+The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher,
+clerk or accountant.
 A key that ends in `.NAME` acts for the publisher NAME, and reaches no other publisher's bookings.
 
 Messages between the services can change in any release, and are described only in
@@ -167,7 +168,7 @@ def key_rows(route: Node) -> list[list[str]]:
     """Routing key, senders and queues, for each form of a route's key."""
     def senders(names: list[str]) -> str:
         service: str = route.get("publisher", "the services")
-        return ", ".join("publishers" if name == "publisher" else f"`{name}`" for name in names) or service
+        return ", ".join(f"`{name}`" if name in ("upstream", "operator") else f"{name}s" for name in names) or service
 
     rows = [[f"`{route['key']}`", senders(route["senders"]), code(route["queues"]) or "none of Caramelo's"]]
     if named := route.get("named"):

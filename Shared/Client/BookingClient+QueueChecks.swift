@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloContract
 
 extension BookingClient {
     /// Waits up to `limit` for a queue to have a consumer. The broker is asked at least once.
@@ -33,6 +34,30 @@ extension BookingClient {
         return sender.isPublisher ? sender.login : nil
     }
 
+    /// Asks the broker whether the login may publish with a routing key. Unlike a refused message, this check leaves
+    /// the connection open.
+    /// - Returns: true also if that is unknown. The standard logins, such as `operator`, are not checked.
+    /// - Throws: the errors of ``connect(timeout:)``.
+    package func maySend(_ key: String) async throws(ClientError) -> Bool {
+        if sender.isNeverPublisher { return true }
+        try await connect()
+        let isRefused = await connection.perform { _, connection throws(AMQPError) -> Bool in
+            try connection.openChannel(Self.checkChannel)
+            var isRefused = false
+            do throws(AMQPError) {
+                try connection.checkPermission(
+                    toPublishTo: Exchange.bookings, routingKey: key, channel: Self.checkChannel)
+            } catch {
+                guard error.code == .server(403) else { throw error }
+                isRefused = true
+                try connection.reopenChannel(Self.checkChannel)
+            }
+            try connection.closeChannel(Self.checkChannel)
+            return isRefused
+        }
+        return isRefused != true
+    }
+
     /// Determines whether the login has a publisher's queue, unless that is already known. Waits for as long as the
     /// broker is unavailable.
     func detectOwnQueue() async throws(CancellationError) {
@@ -53,10 +78,11 @@ extension BookingClient {
 
     private enum QueueState: Sendable { case consumed, idle, missing, forbidden, unknown }
 
-    /// Inspects a queue on a separate channel, because the broker closes the channel if the queue is missing or
-    /// forbidden.
+    /// Checks use a separate channel, because the broker closes the channel if something is missing or forbidden.
+    private static let checkChannel: UInt16 = 2
+
     private static func inspect(_ queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueState {
-        let channel: UInt16 = 2
+        let channel = checkChannel
         try connection.openChannel(channel)
         let state: QueueState
         do throws(AMQPError) {

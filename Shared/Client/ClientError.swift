@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloContract
 
 /// The reason why a message was not published, or got no reply.
 ///
@@ -36,7 +37,7 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
         case .wrongAddress(let source, let problem): "\(source): \(problem)"
         case .unreachable(let reason): "the broker can't be reached: \(reason)"
         case .refused(let reason) where RefusalReason(of: reason) == .permission:
-            "the broker refuses: \(reason). The user `operator` of this version's definitions has that right"
+            "the broker refuses: \(reason). \(Self.neededLogin(after: reason))"
         case .refused(let reason): "the broker refuses: \(reason)"
         case .blocked(let reason): "the broker is not accepting messages: \(reason)"
         case .nobodyServes(let what): "no service handles \(what): start the services"
@@ -58,6 +59,15 @@ extension ClientError {
         }
     }
 
+    /// Says which logins have the permission that the broker has refused.
+    private static func neededLogin(after refusal: String) -> String {
+        let key = refusal.firstMatch(of: /topic '([^']*)'/).map { String($0.1) } ?? ""
+        let logins = RouteTable.senders(of: key).map(\.holder)
+        guard let last = logins.last else { return "The user `operator` of this version's definitions has that right" }
+        let list = logins.count > 1 ? logins.dropLast().joined(separator: ", ") + " or " + last : last
+        return "\(key) needs the login of \(list). If this is such a login, `bookings broker setup` updates it"
+    }
+
     /// A suitable exit status for a program, from sysexits.h where possible: 78 for an invalid setting, 64 for an
     /// invalid option, 69 if the broker or a service is unavailable, and 2 for any other error.
     public var exitCode: Int32 {
@@ -65,6 +75,18 @@ extension ClientError {
         case .wrongAddress(let source, _): source.hasPrefix("--") ? 64 : 78
         case .unreachable, .refused, .blocked, .nobodyServes: 69
         case .noAnswer, .unsendable, .unreadable, .overflow, .closed: 2
+        }
+    }
+}
+
+extension Route.Sender {
+    fileprivate var holder: String {
+        switch self {
+        case .publisher: "the publisher"
+        case .upstream: "`upstream`"
+        case .clerk: "a clerk"
+        case .accountant: "an accountant"
+        case .operator: "an operator"
         }
     }
 }

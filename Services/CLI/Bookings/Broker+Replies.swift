@@ -10,7 +10,7 @@ extension Broker {
 
     /// The message after a command's timeout.
     private static func stillWaiting(for key: String) -> String {
-        [RoutingKey.flightSchedule, RoutingKey.destinationSet].contains(key)
+        [RoutingKey.flightSchedule, RoutingKey.flightReschedule, RoutingKey.destinationSet].contains(key)
             ? "The command has taken effect, or may still take effect. \(waitForPricing)"
             : "The command may still take effect. A command for a pending booking waits for the booking's outcome."
     }

@@ -88,12 +88,16 @@ package struct QueryClient: Sendable {
         }
     }
 
-    /// Throws if the login is a publisher's, and publishers may not send the query. Sending it would make the broker
+    /// Throws if the login is a publisher's or a clerk's, and may not send the query. Sending it would make the broker
     /// close the connection.
     private func checkPermission(for key: String) async throws(ClientError) {
-        guard try await connection.publisher() != nil, !RoutingKey.hasPublisherForm(key),
-            RouteTable.find(key)?.route.senders.contains(.publisher) == false
-        else { return }
-        throw .refused("a publisher may not send \(key)")
+        guard let senders = RouteTable.find(key)?.route.senders else { return }
+        let isPermitted: Bool
+        if try await connection.publisher() != nil {
+            isPermitted = RoutingKey.hasPublisherForm(key) || senders.contains(.publisher)
+        } else {
+            isPermitted = senders.contains(.clerk) ? true : try await connection.maySend(key)
+        }
+        if !isPermitted { throw .refused("topic '\(key)' is refused for user '\(connection.sender.login)'") }
     }
 }

@@ -1,8 +1,8 @@
 /// The section of ``RouteTable`` for the commands that external programs send.
 package struct CommandRoutes: Sendable {
     package let bookingRequest = TypedRoute(
-        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .upstreamAndOperator,
-        named: .init(queue: QueueName.requests, senders: .everybody, details: nil), problems: \.problems,
+        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .airline,
+        named: .init(queue: QueueName.requests, senders: .sellers, details: nil), problems: \.problems,
         documentation: .init(
             title: "Booking request", summary: "Request a booking.",
             details: """
@@ -37,9 +37,9 @@ package struct CommandRoutes: Sendable {
 
     package let bookingCancel = TypedRoute(
         .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.aftersales, formerly: QueueName.requests,
-        from: .upstreamAndOperator,
+        from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .everybody,
+            queue: QueueName.aftersales, senders: .sellers,
             details: "Other bookings get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Cancellation", summary: "Cancel a booking.",
@@ -58,8 +58,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingGroup = TypedRoute(
-        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .upstreamAndOperator,
-        named: .init(queue: QueueName.groups, senders: .everybody, details: nil), problems: \.problems,
+        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .airline,
+        named: .init(queue: QueueName.groups, senders: .sellers, details: nil), problems: \.problems,
         documentation: .init(
             title: "Group booking", summary: "Book several requests together: either all of them or none.",
             details: """
@@ -77,9 +77,9 @@ package struct CommandRoutes: Sendable {
 
     package let bookingGroupCancel = TypedRoute(
         .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.aftersales, formerly: QueueName.groups,
-        from: .upstreamAndOperator,
+        from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .everybody,
+            queue: QueueName.aftersales, senders: .sellers,
             details: "Other groups get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Group cancellation", summary: "Cancel all bookings of a group.",
@@ -90,9 +90,9 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingChange = TypedRoute(
-        .command, RoutingKey.bookingChange, BookingChange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
+        .command, RoutingKey.bookingChange, BookingChange.read, to: QueueName.aftersales, from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .everybody,
+            queue: QueueName.aftersales, senders: .sellers,
             details: "Other bookings get `not_found`. After departure, a new name also gets `flight_departed`."),
         documentation: .init(
             title: "Booking change", summary: "Correct a confirmed booking.",
@@ -123,7 +123,7 @@ package struct CommandRoutes: Sendable {
     package let bookingComment = TypedRoute(
         .command, RoutingKey.bookingComment, BookingComment.read, to: QueueName.aftersales, from: .upstreamAndOperator,
         named: .init(
-            queue: QueueName.aftersales, senders: .everybody,
+            queue: QueueName.aftersales, senders: .sellersExceptClerks,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Comment", summary: "Store a passenger's comment.",
@@ -135,7 +135,7 @@ package struct CommandRoutes: Sendable {
 
     package let bookingRecord = TypedRoute(
         .command, RoutingKey.bookingRecord, { try BookingRecord.read($0) }, to: QueueName.records, from: [.operator],
-        problems: \.problems,
+        named: .init(queue: QueueName.records, senders: [.operator], details: nil), problems: \.problems,
         documentation: .init(
             title: "Backfilled booking", summary: "Backfill a booking that another system has confirmed.",
             details: """
@@ -193,8 +193,17 @@ package struct CommandRoutes: Sendable {
                   or the reverse. `"force": true` overrides this check.
                 """))
 
+    package let flightReschedule = TypedRoute(
+        .command, RoutingKey.flightReschedule, FlightReschedule.read, to: QueueName.changes, from: .clerkAndOperator,
+        documentation: .init(
+            title: "New flight times", summary: "Change the times of a flight, as for a delay.",
+            details: """
+                The command works as `flight.schedule` does, and keeps its order with that command, but changes neither
+                the route, the seats nor the amounts. An unregistered flight is refused with `unknown_flight`.
+                """))
+
     package let flightCancel = TypedRoute(
-        .command, RoutingKey.flightCancel, FlightCancel.read, to: QueueName.aftersales, from: [.operator],
+        .command, RoutingKey.flightCancel, FlightCancel.read, to: QueueName.aftersales, from: .clerkAndOperator,
         documentation: .init(
             title: "Flight cancellation", summary: "Cancel a flight.",
             details: """
@@ -217,7 +226,7 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let customerForget = TypedRoute(
-        .command, RoutingKey.customerForget, CustomerForget.read, to: QueueName.aftersales, from: [.operator],
+        .command, RoutingKey.customerForget, CustomerForget.read, to: QueueName.aftersales, from: .clerkAndOperator,
         documentation: .init(
             title: "Erasure of personal data", summary: "Erase a person's data (GDPR).",
             details: """
@@ -244,7 +253,8 @@ package struct CommandRoutes: Sendable {
 
     package let seatsHold = TypedRoute(
         .command, RoutingKey.seatsHold, SeatHold.read, to: QueueName.holds, from: .upstreamAndOperator,
-        named: .init(queue: QueueName.holds, senders: .everybody, details: "The hold belongs to that publisher."),
+        named: .init(
+            queue: QueueName.holds, senders: .sellersExceptClerks, details: "The hold belongs to that publisher."),
         problems: \.problems,
         documentation: .init(
             title: "Seat hold", summary: "Hold seats and fares while a customer pays.",
@@ -267,7 +277,8 @@ package struct CommandRoutes: Sendable {
 
     package let seatsRelease = TypedRoute(
         .command, RoutingKey.seatsRelease, SeatRelease.read, to: QueueName.holds, from: .upstreamAndOperator,
-        named: .init(queue: QueueName.holds, senders: .everybody, details: "Other publishers' holds are not affected."),
+        named: .init(
+            queue: QueueName.holds, senders: .sellersExceptClerks, details: "Other publishers' holds are not affected."),
         documentation: .init(
             title: "Seat release", summary: "Release the unused seats of a hold.",
             details: """
@@ -277,7 +288,7 @@ package struct CommandRoutes: Sendable {
 
     package let bookingResend = TypedRoute(
         .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.aftersales, formerly: QueueName.mails,
-        from: [.operator],
+        from: .clerkAndOperator,
         documentation: .init(
             title: "Resend request", summary: "Send a booking's mail again.",
             details: """

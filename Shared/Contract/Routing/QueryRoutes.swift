@@ -1,9 +1,9 @@
 /// The section of ``RouteTable`` for the queries that external programs send.
 package struct QueryRoutes: Sendable {
     package let queryBooking = TypedRoute(
-        .query, RoutingKey.queryBooking, BookingQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,
+        .query, RoutingKey.queryBooking, BookingQuery.read, to: QueueName.intakeQueries, from: .airline,
         named: .init(
-            queue: QueueName.aftersalesQueries, senders: .everybody,
+            queue: QueueName.aftersalesQueries, senders: .sellers,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Booking query", summary: "Get a booking.",
@@ -25,9 +25,10 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryReport = TypedRoute(
-        .query, RoutingKey.queryReport, ReportQuery.read, to: QueueName.reports, from: .upstreamAndOperator,
+        .query, RoutingKey.queryReport, ReportQuery.read, to: QueueName.reports,
+        from: [.upstream, .accountant, .operator],
         named: .init(
-            queue: QueueName.forecasts, senders: .publisherAndOperator,
+            queue: QueueName.forecasts, senders: [.publisher, .accountant, .operator],
             details: "Separate statistics exist for the first 1,000 publishers. Others get `unavailable`."),
         documentation: .init(
             title: "Report query", summary: "Get the statistics.",
@@ -41,7 +42,10 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryQuote = TypedRoute(
-        .query, RoutingKey.queryQuote, QuoteRequest.read, to: QueueName.intakeQueries, from: .everybody,
+        .query, RoutingKey.queryQuote, QuoteRequest.read, to: QueueName.intakeQueries, from: .sellers,
+        named: .init(
+            queue: QueueName.intakeQueries, senders: .sellers,
+            details: "The quote has the promotion only if that publisher's terms allow it."),
         documentation: .init(
             title: "Quote query", summary: "Get the price of a booking without making it.",
             details: """
@@ -52,7 +56,7 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryDestination = TypedRoute(
-        .query, RoutingKey.queryDestination, DestinationQuery.read, to: QueueName.intakeQueries, from: .everybody,
+        .query, RoutingKey.queryDestination, DestinationQuery.read, to: QueueName.intakeQueries, from: .sellers,
         documentation: .init(
             title: "Destination query", summary: "Get the current fare and taxes of a destination.",
             details: """
@@ -70,13 +74,13 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryFlight = TypedRoute(
-        .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .everybody,
+        .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .sellers,
         documentation: .init(
             title: "Flight query", summary: "Get a flight.",
             details: "The reply includes the price and the free seats. An unknown flight gets `not_found`."))
 
     package let queryFlights = TypedRoute(
-        .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.lists, from: .everybody,
+        .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.lists, from: .sellers,
         documentation: .init(
             title: "Flight list query", summary: "Search for flights by route, dates and free seats.",
             details: """
@@ -105,7 +109,7 @@ package struct QueryRoutes: Sendable {
         ))
 
     package let queryAlike = TypedRoute(
-        .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.aftersalesQueries, from: .upstreamAndOperator,
+        .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.aftersalesQueries, from: .airline,
         named: .init(
             queue: QueueName.aftersalesQueries, senders: .publisherAndOperator,
             details: "Of other bookings, the reply reveals only that their ids are in use."),
@@ -145,7 +149,8 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryPassengers = TypedRoute(
-        .query, RoutingKey.queryPassengers, PassengersQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        .query, RoutingKey.queryPassengers, PassengersQuery.read, to: QueueName.aftersalesQueries,
+        from: .clerkAndOperator,
         documentation: .init(
             title: "Passenger list query", summary: "List the passengers of a flight.",
             details: """
@@ -155,7 +160,7 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryFind = TypedRoute(
-        .query, RoutingKey.queryFind, FindQuery.read, to: QueueName.searches, from: [.operator],
+        .query, RoutingKey.queryFind, FindQuery.read, to: QueueName.searches, from: .clerkAndOperator,
         documentation: .init(
             title: "Booking search", summary: "Search for bookings by number, id, e-mail address or name.",
             details: """
@@ -168,9 +173,9 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryHistory = TypedRoute(
-        .query, RoutingKey.queryHistory, HistoryQuery.read, to: QueueName.searches, from: [.operator],
+        .query, RoutingKey.queryHistory, HistoryQuery.read, to: QueueName.searches, from: .clerkAndOperator,
         named: .init(
-            queue: QueueName.searches, senders: .everybody,
+            queue: QueueName.searches, senders: .sellers,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Booking history query", summary: "Get the history of a booking.",

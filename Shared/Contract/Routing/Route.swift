@@ -12,9 +12,13 @@ package struct Route: Sendable {
 
     /// A kind of broker user that is not one of Caramelo's services.
     package enum Sender: String, Sendable, CaseIterable {
-        /// A user that `helm/publishers` has created.
+        /// A user that `bookings publisher add` or `helm/publishers` has created.
         case publisher
         case upstream
+        /// A user that `bookings clerk add` has created, for the tasks in docs/using/clerks.md.
+        case clerk
+        /// A clerk with `--read-only`. None of the replies that it can get may contain personal data.
+        case accountant
         case `operator`
     }
 
@@ -67,6 +71,11 @@ package struct Route: Sendable {
 
 extension [Route.Sender] {
     static let everybody = Route.Sender.allCases
+    static let sellers: Self = [.publisher, .upstream, .clerk, .operator]
+    static let sellersExceptClerks: Self = [.publisher, .upstream, .operator]
+    /// The sellers that may reach the bookings of all publishers.
+    static let airline: Self = [.upstream, .clerk, .operator]
+    static let clerkAndOperator: Self = [.clerk, .operator]
     static let upstreamAndOperator: Self = [.upstream, .operator]
     static let publisherAndOperator: Self = [.publisher, .operator]
 }

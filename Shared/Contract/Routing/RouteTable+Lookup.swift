@@ -13,6 +13,12 @@ extension RouteTable {
         return (route, String(decoding: words[2], as: UTF8.self))
     }
 
+    /// Returns the users that may publish with a routing key, with or without a publisher's name.
+    package static func senders(of key: String) -> [Route.Sender] {
+        guard let (route, publisher) = find(key) else { return [] }
+        return publisher == nil ? route.senders : route.named?.senders ?? []
+    }
+
     /// The bindings that deliver each route's messages to its queues.
     static var bindings: [Topology.Binding] {
         all.flatMap { route in

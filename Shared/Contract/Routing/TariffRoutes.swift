@@ -1,4 +1,4 @@
-/// The section of ``RouteTable`` for the tariff.
+/// The section of ``RouteTable`` for the tariff and the publishers' terms.
 package struct TariffRoutes: Sendable {
     package let tariffSet = TypedRoute(
         .command, RoutingKey.tariffSet, TariffSet.read, to: QueueName.changes, from: [.operator],
@@ -25,6 +25,29 @@ package struct TariffRoutes: Sendable {
                   destination nor a flight's origin; or the rules have more than 20 different values of `load_above`.
                 - `tariff_changed`: `replaces` is not the stored revision.
                 """))
+
+    package let publisherSet = TypedRoute(
+        .command, RoutingKey.publisherSet, PublisherSet.read, to: QueueName.changes, from: [.operator],
+        documentation: .init(
+            title: "Publisher's terms", summary: "Set whether a publisher has the promotion, and how much it may hold.",
+            details: """
+                Under a routing key with the publisher's name, the promotion is 0 %, also in holds and quotes, until
+                `promotion` is true. Keys without a name always have the promotion. `hold_seats` replaces
+                `HOLD_MAX_SEATS` for that name; a lower limit leaves the existing holds in place.
+
+                An omitted field keeps its value, and `remove` removes `hold_seats`. `message_id` works as in
+                `destination.set`.
+                """))
+
+    package let queryPublishers = TypedRoute(
+        .query, RoutingKey.queryPublishers, PublishersQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        documentation: .init(
+            title: "Publisher list query", summary: "List the publishers' terms and held seats.", isInternal: true))
+
+    package let queryHolders = TypedRoute(
+        .query, RoutingKey.queryHolders, HoldersQuery.read, to: QueueName.aftersalesQueries, from: .clerkAndOperator,
+        documentation: .init(
+            title: "Holder list query", summary: "List who holds seats on a flight.", isInternal: true))
 
     package let queryTariff = TypedRoute(
         .query, RoutingKey.queryTariff, TariffQuery.read, to: QueueName.intakeQueries, from: [.operator],

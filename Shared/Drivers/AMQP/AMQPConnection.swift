@@ -158,6 +158,18 @@ import Glibc
         try check(action())
     }
 
+    /// Checks that the user may publish with a routing key, and fails with 403 otherwise. The test message belongs to a
+    /// transaction that is rolled back, so no queue receives it. Close the channel afterwards.
+    package mutating func checkPermission(
+        toPublishTo exchange: String, routingKey: String, channel: UInt16
+    ) throws(AMQPError) {
+        unsafe amqp_tx_select(state, channel)
+        try check("starting a transaction")
+        try publish(AMQPMessage(), to: exchange, routingKey: routingKey, isMandatory: false, channel: channel)
+        unsafe amqp_tx_rollback(state, channel)
+        try check("checking the permission for '\(routingKey)'")
+    }
+
     /// Declares a durable exchange.
     /// - Parameter isPassive: only check that the exchange exists, and fail with 404 otherwise. From RabbitMQ 4.2.7 and
     ///   4.3.1 on, the check fails with 403 unless the user has some permission on the exchange.

@@ -18,7 +18,7 @@ struct Cancel: AsyncParsableCommand {
     @OptionGroup var naming: BookingName
     @Flag(help: "Cancel all bookings of a group.")
     var group = false
-    @Flag(help: "Also cancel and refund bookings whose flight has departed; only for operators.")
+    @Flag(help: "Also cancel and refund bookings whose flight has departed; only for clerks and operators.")
     var force = false
     @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
@@ -57,7 +57,7 @@ struct Cancel: AsyncParsableCommand {
         throw broker.report(TripProblem(code: .flightDeparted, message: "\(Self.needsForce) \(objection)"))
     }
 
-    private static let needsForce = "A flown booking is refunded only if an operator adds --force."
+    private static let needsForce = "A flown booking is refunded only if a clerk or an operator adds --force."
 
     private var advice: [CommandReply.Code: String] {
         [.flightDeparted: force ? "A publisher can't cancel a flown booking, even with --force." : Self.needsForce]

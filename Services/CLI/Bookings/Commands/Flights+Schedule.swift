@@ -15,7 +15,7 @@ extension Flights {
                 A new flight needs --destination, --departs and --seats. For an existing flight, omitted values don't \
                 change. If the departure changes, the passengers are notified by e-mail, unless the new departure is \
                 in the past. A new flight with an origin causes a warning if it would take the destination's fare or \
-                tax, although most flights of its route have their own.
+                tax, although most flights of its route have their own. A clerk can change only the times of a flight.
 
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
                 a row has a problem. An implausible row causes a warning, which only --force accepts: otherwise a \
@@ -109,8 +109,19 @@ extension Flights {
                 warnings.append(Self.warning(ofMoving: before))
             }
             try confirmation.confirm("Save the flight anyway?", despite: warnings, broker)
-            try await broker.execute(command, to: destination) { queries in
-                await FlightChange(command: command, before: before, airports: airports).write(queries)
+            let change = FlightChange(command: command, before: before, airports: airports)
+            if before != nil, let reschedule = FlightReschedule(command), try await !maySchedule() {
+                try await broker.execute(reschedule) { await change.write($0) }
+            } else {
+                try await broker.execute(command, to: destination) { await change.write($0) }
+            }
+        }
+
+        /// A clerk may send only `flight.reschedule`. Other logins keep `flight.schedule`, because the permissions and
+        /// services of 2.0 know only that command.
+        private func maySchedule() async throws -> Bool {
+            try await broker.withClient { client throws(ClientError) in
+                try await client.maySend(RoutingKey.flightSchedule)
             }
         }
 

@@ -66,8 +66,10 @@ struct Status: AsyncParsableCommand {
         }
         let history = await found
         let isPublisher = (try? await queries.connection.publisher()) != nil
+        let isRefused = if case .unanswered(.refused)? = history.letters.failure { true } else { false }
         history.write(
-            of: summary, relatives: await queries.summaries(of: history.otherMembers), isForPublisher: isPublisher)
+            of: summary, relatives: await queries.summaries(of: history.otherMembers),
+            isForOperator: !isPublisher && !isRefused)
     }
 
     private func warnOfNumber(_ id: String, _ queries: QueryClient) async {

@@ -18,12 +18,12 @@ extension BookingWithHistory {
     /// letters.
     /// - Parameters:
     ///   - relatives: the summaries of ``otherMembers``.
-    ///   - isForPublisher: whether the login is a publisher's, which may not check the installation's health.
-    func write(of summary: BookingSummary, relatives: [BookingSummary], isForPublisher: Bool) {
+    ///   - isForOperator: whether the login may check the installation's health.
+    func write(of summary: BookingSummary, relatives: [BookingSummary], isForOperator: Bool) {
         let output = Output.standard
         let words = HistoryFormatter.terminal
         func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
-        for line in waitingLines(words, isForPublisher: isForPublisher) { output.line("    " + line.printable) }
+        for line in waitingLines(words, isForOperator: isForOperator) { output.line("    " + line.printable) }
         if let steps = history?.steps, !steps.isEmpty {
             heading("History")
             let details = HistoryFormatter.terminal(for: summary).details
@@ -48,13 +48,13 @@ extension BookingWithHistory {
     }
 
     /// Describes what a pending booking is waiting for and since when, and which commands wait for its outcome.
-    private func waitingLines(_ words: HistoryFormatter, isForPublisher: Bool) -> [String] {
+    private func waitingLines(_ words: HistoryFormatter, isForOperator: Bool) -> [String] {
         var lines: [String] = []
         if booking?.outcome == nil, let since = history?.request?.at {
             let length = Self.length(seconds: (Timestamp.now.milliseconds - since.milliseconds) / 1000)
             let hasLetter = letters.found.contains { $0.status == .open }
             let help =
-                isForPublisher ? "The airline's operator can explain delays." : "`bookings health` explains delays."
+                isForOperator ? "`bookings health` explains delays." : "The airline's operator can explain delays."
             let advice = hasLetter ? "It has an open dead letter: see below." : help
             lines = [words.wait(for: history?.waitsFor, since: since), "It was requested \(length) ago. \(advice)"]
         }

@@ -85,7 +85,7 @@ struct SalesCommand: AsyncParsableCommand {
         }
     }
 
-    /// Lets booking-intake compute the sums, which only an operator may request.
+    /// Lets booking-intake compute the sums, which a publisher may not request.
     /// - Returns: nil if the rows must be read instead. That also explains a refusal of the options.
     private func subtotals(by grouping: LedgerSummary.Grouping) async throws -> [LedgerSubtotals]? {
         guard RevenueQuery.Grouping(rawValue: grouping.rawValue) != nil else { return nil }

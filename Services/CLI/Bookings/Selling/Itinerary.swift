@@ -47,7 +47,13 @@ extension Broker {
     func itinerary(of ids: [String]) async throws -> Itinerary? {
         var flights: [Flight] = []
         for id in ids {
-            switch try await withClient({ await queries(on: $0).ask(FlightQuery(flightID: id)) }) {
+            let result = try await withClient { client throws(ClientError) -> Result<Flight, QueryFailure> in
+                let result = await queries(on: client).ask(FlightQuery(flightID: id))
+                // A login that may not see flights may not sell either, and the error names the login that it needs.
+                if case .failure(.unanswered(.refused(let reason))) = result { throw .refused(reason) }
+                return result
+            }
+            switch result {
             case .success(let flight): flights.append(flight)
             case .failure(let problem) where problem.code == .notFound || problem.code == .invalidRequest:
                 throw TripProblem.unknownFlight(id)
