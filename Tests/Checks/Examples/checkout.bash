@@ -44,6 +44,15 @@ check_sale() {
     expect_result "$1, checkout: a sale" booked "$TOTAL-0" 2
 }
 
+check_sale_without_promotion() {
+    local total=$((TOTAL + 2 * 2000))
+    operator publisher set "$publisher" --no-promotion >/dev/null
+    new_order
+    buy "sells at the full price without the promotion" 0 "booked $publisher.$order: charged $((total / 100)).00 COP" "$1"
+    expect_result "$1, checkout: a sale without the promotion" booked "$total-0" 2
+    operator publisher set "$publisher" --promotion >/dev/null
+}
+
 check_failed_sales() {
     capacity=1 new_order
     buy "a full flight" 1 flight_full "$1"

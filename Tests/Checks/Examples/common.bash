@@ -148,16 +148,20 @@ add_publisher() {
 
 remove_publisher() {
     manage DELETE "users/$publisher" ''
+    # Before 2.1, helm/publishers has made no exchange.
+    if grep -q '"exchanges"' "$work/publisher.json"; then manage DELETE "exchanges/$vhost/$publisher.outcomes" ''; fi
     manage DELETE "queues/$vhost/$publisher.outcomes" ''
     publisher_url=''
 }
 
 # --- A shop ----------------------------------------------------------------------------------------------------------
 
-# as_shop COMMAND...: runs the command with the login and the database of a new publisher. `admin_url` keeps all rights.
+# as_shop COMMAND...: runs the command with the login and the database of a new publisher, which has the promotion.
+# `admin_url` keeps all rights.
 as_shop() {
     local database admin_url=$AMQP_URL
     add_publisher
+    operator publisher set "$publisher" --promotion >/dev/null
     database=${publisher//-/_}
     psql -X -q -d "${DATABASE_URL:?is a PostgreSQL server}" -c "CREATE DATABASE $database" </dev/null
     # The driver for Go wants TLS unless told otherwise.

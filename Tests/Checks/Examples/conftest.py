@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from harness import HANG, ROOT, psql, run
+from harness import HANG, ROOT, output_of, psql, run
 
 
 class Scripts:
@@ -64,13 +64,15 @@ def shop_database(running):
 
 @pytest.fixture(scope="module")
 def shop_urls(running, shop_database):
-    """The AMQP URLs of an operator and of a new publisher. SHOP_DATABASE names a new database."""
+    """The AMQP URLs of an operator and of a new publisher with the promotion. SHOP_DATABASE names a new database."""
     name = f"shop{secrets.token_hex(4)}"
     made = run(ROOT / "helm/publishers", name, env=os.environ | {"VHOST": running.name})
     running.servers.api("POST", "definitions", **json.loads(made.stdout))
+    output_of("bookings", "publisher", "set", name, "--promotion", "--timeout", str(HANG), env=running.env)
     url = f"{running.env['AMQP_URL']}?heartbeat=0&socket_timeout={HANG}&stack_timeout={HANG}"
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SHOP_DATABASE", shop_database)
         yield url, f"amqp://{name}:{made.stderr.partition(': ')[2].strip()}@{url.partition('@')[2]}"
     running.servers.api("DELETE", "users", name)
-    running.servers.api("DELETE", "queues", running.name, f"{name}.outcomes")
+    for kind in "exchanges", "queues":
+        running.servers.api("DELETE", kind, running.name, f"{name}.outcomes")

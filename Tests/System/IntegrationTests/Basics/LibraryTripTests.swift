@@ -49,6 +49,7 @@ struct LibraryTripTests {
     func manageMyBooking() async throws {
         try await withFlights { system in
             let (name, url) = try await system.addPublisher("shop")
+            _ = try await system.client.ask(PublisherSet(publisher: name, promotion: true), timeout: .hang).get()
             let shop = try BookingClient(url: url, name: "web")
             let requests = ["OUT", "BACK"].flatMap { flight in
                 ["Ana", "Luis"].map { request("\(flight).\($0)", name: $0, on: flight) }
