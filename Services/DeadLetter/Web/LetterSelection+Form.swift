@@ -41,11 +41,11 @@ extension LetterSelection {
         ]
     }
 
-    /// Returns the URL of a page that acts on these letters. The URL includes even the default status, because such a
-    /// page refuses an empty selection.
-    func link(toActOn path: String) -> String {
+    /// The fields for a page that acts on these letters. They include even the default status, because such a page
+    /// refuses an empty selection.
+    var formForAction: Form {
         var selection = self
         selection.status = effectiveStatus
-        return selection.form.link(path)
+        return selection.form
     }
 }

@@ -18,7 +18,7 @@ extension Pages {
                 letters == 0
                     ? "None of them is open: they were replayed or discarded, or are being replayed." : explanation
                 " "
-                link("See these letters", selection.form.link("/letters"))
+                pageLink("See these letters", "/letters", selection.form)
             }
         }
     }
@@ -35,7 +35,7 @@ extension Pages {
             fields()
             actions {
                 buttons()
-                linkButton("Cancel", selection.form.link("/letters"), .plain)
+                pageLink("Cancel", "/letters", selection.form, .plain)
             }
         }
     }

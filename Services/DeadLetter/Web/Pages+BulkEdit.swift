@@ -127,7 +127,7 @@ extension Pages {
             tag("h1") { "\(count(changes.letters)) edited" }
             list(changes.skipped)
             undoForm(context, changes.action) {
-                linkButton("Replay them…", selection.link(toActOn: "/replay"), .primary)
+                pageLink("Replay them…", "/replay", selection.formForAction, .primary)
             }
         }
     }

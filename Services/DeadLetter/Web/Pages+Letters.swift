@@ -22,10 +22,10 @@ extension Pages {
             tag("div", ["class": "toolbar"]) {
                 tag("p", ["class": "quiet"]) { caption(found, isFirst: isFirst) }
                 if !found.letters.isEmpty {
-                    linkButton("Replay these…", selection.link(toActOn: "/replay"))
-                    linkButton("Edit these…", selection.link(toActOn: "/edit"))
-                    linkButton("Discard these…", selection.link(toActOn: "/discard"), .plain)
-                    linkButton("Export", selection.form.link("/export"), .plain)
+                    pageLink("Replay these…", "/replay", selection.formForAction, .secondary)
+                    pageLink("Edit these…", "/edit", selection.formForAction, .secondary)
+                    pageLink("Discard these…", "/discard", selection.formForAction, .plain)
+                    pageLink("Export", "/export", selection.form, .plain)
                 }
                 linkButton("Import…", "/import", .plain)
             }
@@ -42,9 +42,9 @@ extension Pages {
                 }
             }
             tag("nav", ["class": "actions", "aria-label": "Pages"]) {
-                if !isFirst { linkButton("First page", selection.form.link("/letters"), .plain) }
+                if !isFirst { pageLink("First page", "/letters", selection.form, .plain) }
                 if let next = found.next {
-                    linkButton("Next page", (selection.form + ["after": "\(next)"]).link("/letters"))
+                    pageLink("Next page", "/letters", selection.form + ["after": "\(next)"], .secondary)
                 }
             }
         }
@@ -62,7 +62,8 @@ extension Pages {
     /// - Parameter filter: the submitted fields, which are shown as the user typed them.
     private func filterForm(_ filter: Form, _ selection: LetterSelection) -> HTML {
         let hasMore = ["queue", "reason", "service", "since", "until"].contains { filter[$0] != nil }
-        return tag("form", ["method": "get", "action": "/letters", "class": "filters", "role": "search"]) {
+        let action = searchAction("/letters")
+        return tag("form", ["method": "post", "action": action, "class": "filters", "role": "search"]) {
             if let group = filter["group"] {
                 tag("p", ["class": "note"]) {
                     "Only letters with the same kind of error (group "

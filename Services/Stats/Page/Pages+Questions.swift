@@ -26,7 +26,7 @@ extension Pages {
         try await answer(context, to: context.form["question"] ?? "", before: context.form.all("before"))
     }
 
-    /// Handles a suggested question, which is in the link's query. Without a question, shows the form.
+    /// Handles a suggested question, which is in the query. Without a question, shows the form.
     func askSuggestion(_ context: RequestContext) async throws -> Response {
         guard let question = context.query["question"] else {
             return context.page(context.localized("Ask", "Preguntar")) {
@@ -66,7 +66,7 @@ extension Pages {
                 tag("h2") { context.localized("I can answer these", "Puedo responder estas") }
                 tag("ul", ["class": "suggestions"]) {
                     for suggestion in suggestions {
-                        tag("li") { link(suggestion, "/ask?question=" + suggestion.percentEncoded) }
+                        tag("li") { pageLink(suggestion, "/ask", ["question": suggestion]) }
                     }
                 }
             }

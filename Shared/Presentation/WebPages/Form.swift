@@ -63,10 +63,10 @@ package struct Form: Sendable, ExpressibleByDictionaryLiteral {
     package func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
 
     /// The URL of a page, with these fields as its query.
-    package func link(_ path: String) -> String {
-        let query = fields.map { "\($0.name.percentEncoded)=\($0.value.percentEncoded)" }.joined(separator: "&")
-        return query.isEmpty ? path : "\(path)?\(query)"
-    }
+    package func link(_ path: String) -> String { fields.isEmpty ? path : "\(path)?\(encoded)" }
+
+    /// These fields as the query of a URL.
+    var encoded: String { fields.map { "\($0.name.percentEncoded)=\($0.value.percentEncoded)" }.joined(separator: "&") }
 
     /// These fields as hidden inputs, to be included in another form.
     package var hiddenFields: HTML { HTML(fields.map { hidden($0.name, $0.value) }) }

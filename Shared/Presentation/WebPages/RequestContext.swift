@@ -8,7 +8,9 @@ package struct RequestContext: Sendable {
     private let site: WebSite
     /// The path segment that matches `:id` in the route, such as the id of a dead letter.
     package let id: String
-    package let query: Form
+    /// The fields of the URL's query, or of the body of a search.
+    package internal(set) var query: Form
+    var isSearch = false
     package internal(set) var form = Form("")
     package internal(set) var visitor = Visitor()
     /// The client's address, taking trusted proxies into account.
@@ -94,6 +96,7 @@ package struct RequestContext: Sendable {
                     warning
                     content()
                 }
+                searchTarget
             }
         }
         return Response(status, type: "text/html; charset=utf-8", text: "<!DOCTYPE html>\n\(html.markup)\n")
@@ -102,9 +105,14 @@ package struct RequestContext: Sendable {
     /// Links to this page in the other languages.
     @HTMLBuilder private var languageLinks: HTML {
         for other in site.languages where other != language {
-            let link = (query.without("lang").without("token") + ["lang": other.rawValue]).link(path)
-            tag("a", ["class": "language", "href": link, "lang": other.rawValue, "hreflang": other.rawValue]) {
-                other.ownName
+            let fields = query.without("lang").without("token")
+            let code = other.rawValue
+            if fields.hasTypedText {
+                searchButton(
+                    other.ownName, searchAction(path) + "&lang=\(code)", fields, style: "link language", language: code)
+            } else {
+                let link = (fields + ["lang": code]).link(path)
+                tag("a", ["class": "language", "href": link, "lang": code, "hreflang": code]) { other.ownName }
             }
         }
     }

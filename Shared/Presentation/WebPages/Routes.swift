@@ -22,6 +22,8 @@ package struct Routes: Sendable {
         var parameter: String?
         let permission: Permission
         var isDownload = false
+        /// Whether the request reads the page, but has its query in the body.
+        var isSearch = false
         let handler: Handler
     }
 
@@ -51,9 +53,12 @@ package struct Routes: Sendable {
     /// The route that matches a request, with the value of `:id`; `nil` if there is none.
     func find(_ request: Request) -> (route: Route, id: String)? {
         let query = Form(request.query)
+        let isSearch = request.method == "POST" && query[Form.searchParameter] != nil
         var found = matches(request.path).first { route, _ in
-            route.methods.contains(request.method) && route.parameter.map { query[$0] != nil } ?? true
+            route.methods.contains(isSearch ? "GET" : request.method)
+                && route.parameter.map { query[$0] != nil } ?? true
         }
+        found?.route.isSearch = isSearch
         if query["file"] != nil { found?.route.isDownload = true }
         return found
     }

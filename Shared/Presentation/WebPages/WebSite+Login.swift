@@ -3,6 +3,12 @@ import CarameloLanguages
 import CarameloRuntime
 import Logging
 
+/// A login form that the person must correct.
+struct LoginFailure: Error {
+    let problem: String
+    let status: Response.Status
+}
+
 extension WebSite {
     func logInForm(_ context: RequestContext) -> Response { logInPage(context, problem: nil, status: .ok) }
 
@@ -34,31 +40,37 @@ extension WebSite {
         guard context.isLocal else { return logInForm(context) }
         var context = context
         context.form = context.query
-        return try logIn(context)
+        return try logInAndRedirect(context)
     }
 
-    func logIn(_ context: RequestContext) throws -> Response {
+    func logInAndRedirect(_ context: RequestContext) throws -> Response {
+        var context = context
+        let session = try logIn(&context)
+        var response = Response.redirect(to: Self.localTarget(context.form["to"]))
+        response.headers += authenticator.cookie(session, isSecure: context.isSecure)
+        return response
+    }
+
+    /// Begins a session with the name and the token in the context's form.
+    /// - Throws: ``LoginFailure`` if the person should correct the form, or ``Authenticator/Refusal``.
+    func logIn(_ context: inout RequestContext) throws -> Session {
         let name = (context.form["name"] ?? "").trimmed
         guard !name.isEmpty, name.count <= 100 else {
-            return logInPage(
-                context,
-                problem: context.localized(
-                    "Enter your name, in at most 100 characters.", "Diga quién es, en 100 caracteres o menos."),
-                status: .badRequest)
+            let problem = context.localized(
+                "Enter your name, in at most 100 characters.", "Diga quién es, en 100 caracteres o menos.")
+            throw LoginFailure(problem: problem, status: .badRequest)
         }
-        do throws(Authenticator.Refusal) {
+        do {
             let token = (context.form["token"] ?? "").trimmed
             let session = try authenticator.logIn(name, token: token, from: context.address)
             service.logger.info("logged in to the page", metadata: ["name": "\(name.printable)"])
-            var response = Response.redirect(to: Self.localTarget(context.form["to"]))
-            response.headers += authenticator.cookie(session, isSecure: context.isSecure)
-            return response
-        } catch {
-            guard case .wrongToken = error else { throw error }
-            service.logger.warning("login with a wrong token", metadata: ["address": "\(context.address)"])
-            return logInPage(
-                context, problem: context.localized("The token is incorrect.", "Esa no es la clave."),
-                status: .unauthorized)
+            context.visitor = Visitor(name: session.name, formToken: session.formToken, hasCredential: true)
+            return session
+        } catch Authenticator.Refusal.wrongToken {
+            let address = context.address
+            service.logger.warning("login with a wrong token", metadata: ["address": "\(address)"])
+            let problem = context.localized("The token is incorrect.", "Esa no es la clave.")
+            throw LoginFailure(problem: problem, status: .unauthorized)
         }
     }
 
@@ -68,13 +80,16 @@ extension WebSite {
         return response
     }
 
-    private func logInPage(
+    /// The login form. In place of a search, it posts to the searched page, which then logs in and responds itself.
+    func logInPage(
         _ context: RequestContext, problem: String?, status: Response.Status, to target: String? = nil
     )
         -> Response
     {
         guard authenticator.hasToken else { return tokenRequired(context) }
         let title = context.localized("Log in", "Iniciar sesión")
+        let keepsSearch = context.path != "/login" && (context.isSearch || context.query.hasTypedText)
+        let action = keepsSearch ? searchAction(context.path) : "/login"
         return context.page(title, status) {
             tag("div", ["class": "narrow"]) {
                 tag("h1") { title }
@@ -83,10 +98,15 @@ extension WebSite {
                         "Your actions are recorded under your name.", "Lo que haga queda registrado con su nombre.")
                 }
                 if let problem { alert(problem) }
-                tag("form", ["method": "post", "action": "/login", "class": "stack"]) {
-                    hidden("to", Self.localTarget(target ?? context.form["to"] ?? context.query["to"]))
+                tag("form", ["method": "post", "action": action, "class": "stack"]) {
+                    if keepsSearch {
+                        hidden("query", context.query.encoded)
+                    } else {
+                        hidden("to", Self.localTarget(target ?? context.form["to"] ?? context.query["to"]))
+                    }
                     field(
-                        context.localized("Your name", "Su nombre"), "name", context.form["name"],
+                        context.localized("Your name", "Su nombre"), "name",
+                        context.form["name"] ?? context.query["name"],
                         ["autocomplete": "username", "required": ""])
                     field(
                         context.localized("Token", "Clave"), "token", nil,

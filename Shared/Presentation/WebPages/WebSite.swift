@@ -36,7 +36,8 @@ package struct WebSite: Sendable {
         authenticator = try Authenticator(service.settings)
         files = [
             "/page.css": ("text/css; charset=utf-8", Embedded.pages_css + style),
-            "/page.js": ("text/javascript; charset=utf-8", script), "/icon.svg": ("image/svg+xml", icon),
+            "/page.js": ("text/javascript; charset=utf-8", Embedded.search_js + script),
+            "/icon.svg": ("image/svg+xml", icon),
         ]
     }
 
@@ -45,7 +46,7 @@ package struct WebSite: Sendable {
         var routes = Routes()
         routes.get("/login", with: "token", logInByLink, for: .anonymous)
         routes.get("/login", logInForm, for: .anonymous)
-        routes.post("/login", logIn, for: .anonymous)
+        routes.post("/login", logInAndRedirect, for: .anonymous)
         routes.post("/logout", logOut)
         add(&routes)
         return { [routes] request in
@@ -79,8 +80,6 @@ package struct WebSite: Sendable {
             + "form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
         "X-Content-Type-Options": "nosniff",
         "X-Frame-Options": "DENY",
-        // With no-referrer, browsers would submit the site's own forms without their origin.
-        "Referrer-Policy": "same-origin",
         "Cross-Origin-Opener-Policy": "same-origin",
         "Cache-Control": "no-store",
     ]
@@ -88,12 +87,19 @@ package struct WebSite: Sendable {
     private func respond(_ request: Request, id: String, _ route: Routes.Route) async -> Response {
         let permission = route.permission
         var context = RequestContext(self, request, id: id)
+        var session: Session?
         var response: Response
         do {
             context.visitor = try authenticator.visitor(request)
+            if route.isSearch {
+                context.isSearch = true
+                context.form = try await form(of: request, context.visitor, route)
+                context.query = context.form.searchQuery
+                if !context.form.all("token").isEmpty { session = try logIn(&context) }
+            }
             try check(context.visitor, permission)
-            if request.method == "POST" {
-                context.form = try await form(of: request, context.visitor, permission)
+            if request.method == "POST", !route.isSearch {
+                context.form = try await form(of: request, context.visitor, route)
                 if permission == .change, context.author == nil {
                     throw CommandReply.wrong("by", "is missing: the action is recorded under this name")
                 }
@@ -104,11 +110,14 @@ package struct WebSite: Sendable {
         } catch {
             response = errorResponse(error, context, request)
         }
+        if let session { response.headers += authenticator.cookie(session, isSecure: context.isSecure) }
         if let language = context.chosenLanguage {
             response.headers.append(
                 ("Set-Cookie", "\(Language.cookie)=\(language.rawValue); Path=/; SameSite=Lax; Max-Age=31536000"))
         }
         response.headers += Self.securityHeaders.map { ($0, $1) }
+        // With no-referrer, browsers would submit the site's own forms without their origin.
+        response.headers.append(("Referrer-Policy", context.query.hasTypedText ? "strict-origin" : "same-origin"))
         return response
     }
 
@@ -126,11 +135,12 @@ package struct WebSite: Sendable {
         }
     }
 
-    private func form(of request: Request, _ visitor: Visitor, _ permission: Routes.Permission) async throws -> Form {
+    private func form(of request: Request, _ visitor: Visitor, _ route: Routes.Route) async throws -> Form {
         let type = request.header("content-type") ?? ""
         let limit =
-            switch permission {
+            switch route.permission {
             case .anonymous: Self.maxLoginBytes
+            case _ where !visitor.hasCredential: Self.maxLoginBytes
             case .change where type.hasPrefix("multipart/"): Self.maxFileBytes
             default: Self.maxFormBytes
             }
@@ -138,7 +148,7 @@ package struct WebSite: Sendable {
             throw CommandReply.wrong("the form", "is too large")
         }
         let form = Form(bytes, multipart: type) ?? Form(String(decoding: bytes, as: UTF8.self))
-        if permission == .anonymous {
+        if route.permission == .anonymous || route.isSearch {
             try authenticator.checkOrigin(request)
         } else {
             try authenticator.check(form, of: visitor, request)
@@ -161,6 +171,7 @@ package struct WebSite: Sendable {
     private func errorResponse(_ error: any Error, _ context: RequestContext, _ request: Request) -> Response {
         switch error {
         case let refusal as Authenticator.Refusal: return errorResponse(refusal, context, request)
+        case let failure as LoginFailure: return logInPage(context, problem: failure.problem, status: failure.status)
         case let error as CommandError: return errorResponse(error.reply, context)
         case let reply as CommandReply: return errorResponse(reply, context)
         case let unavailable as DependencyUnavailable:
@@ -206,6 +217,9 @@ package struct WebSite: Sendable {
         switch refusal {
         case .noToken:
             return tokenRequired(context)
+        case .noSession where context.isSearch || request.isReading && context.query.hasTypedText:
+            // A redirect would put the text into the URL of the login page.
+            return logInPage(context, problem: nil, status: .unauthorized)
         case .noSession where request.isReading && request.header("authorization") == nil:
             return .redirect(to: (["to": request.target] as Form).link("/login"))
         case .noSession:

@@ -76,6 +76,11 @@ class Browser:
         self.call("Page.navigate", url=self.url + path)
         self.until("!window.old && document.readyState == 'complete'")
 
+    def back(self, text: str) -> None:
+        """Goes back in the history, and waits until the page has a text."""
+        self.run("history.back()")
+        self.until(f"document.readyState == 'complete' && document.body.innerText.includes({json.dumps(text)})")
+
     def text(self) -> str:
         return self.run("document.body.innerText") or ""
 

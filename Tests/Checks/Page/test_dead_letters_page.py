@@ -6,6 +6,8 @@ import uuid
 
 import pytest
 
+from harness import eventually
+
 SERVICE = "dead-letter"
 QUEUE = "booking-intake.requests"
 # Letters of each kind.
@@ -206,6 +208,27 @@ def test_letters_that_fail_again_stop_a_replay_and_can_be_discarded(browser, let
     browser.assert_readable("discarded")
     browser.press("Undo")
     assert "1 letter restored" in browser.text()
+
+
+def test_searched_text_stays_out_of_urls(browser, letters, tmp_path):
+    for number in range(51):
+        letters.add(f"Berta {number}", "not_json_object", "Zuluaga")
+    letters.wait_for(51)
+    letters.find("Zuluaga")
+    browser.press("Next page")
+    assert "1 letter on this page" in browser.text()
+    browser.press("First page")
+    for action, way_back in ("Replay", "See these letters"), ("Edit", "Cancel"), ("Discard", "Cancel"):
+        browser.press(f"{action} these…")
+        assert f"{action} 51 letters" in browser.text()
+        browser.press(way_back)
+        assert browser.run("document.querySelector('[name=contains]').value") == f"{letters.tag}: Zuluaga"
+    browser.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(tmp_path))
+    browser.tab_to("Export")
+    browser.key("Enter")
+    file = tmp_path / "dead-letters.jsonl"
+    eventually(lambda: file.exists() and len(file.read_text().splitlines()) == 51, "the export has the letters that were found")
+    assert not [url for url in browser.requests if "Zuluaga" in url]
 
 
 def test_import_refuses_what_is_no_letter(browser, letters):

@@ -186,6 +186,39 @@ def test_clerk_finds_a_booking_and_its_flight(browser, publish):
     browser.assert_readable("figures-not-found", "No booking matches.")
 
 
+def test_searched_name_stays_out_of_urls(browser, publish, confirming, token):
+    name = f"Zuluaga{uuid.uuid4().hex[:6]}x"
+    with confirming(2):
+        for first in "Ana", "Eva":
+            publish("booking.request", passenger("Cali") | {"passenger_name": f"{first} {name}"})
+    browser.open("/find?lang=es")
+    browser.fill("Buscar una reserva", name)
+    browser.submit()
+    browser.press("English")
+    browser.assert_readable("figures-search", "Find a booking", f"Eva {name}")
+    browser.press(f"Ana {name}")
+    browser.back(f"Eva {name}")
+    browser.run("window.old = true")
+    browser.call("Page.reload")
+    browser.until(f"!window.old && document.readyState == 'complete' && document.body.innerText.includes('Eva {name}')")
+    assert not [url for url in browser.requests if name in url]
+
+    # Another application's link has the name, but the login does not repeat it.
+    browser.expected_complaints.append("status of 401")
+    browser.call("Network.clearBrowserCookies")
+    link = f"/find?text={name}&lang=en"
+    browser.open(link)
+    browser.fill("Your name", "Ana")
+    for attempt in "not the token", token:
+        assert f"Eva {name}" not in browser.text()
+        browser.fill("Token", attempt)
+        browser.submit()
+    assert f"Eva {name}" in browser.text()
+    browser.press(f"Eva {name}")
+    assert browser.path().startswith("/booking?id=")
+    assert [url for url in browser.requests if name in url] == [browser.url + link]
+
+
 @pytest.mark.parametrize("loads, days", [([50], [7]), (range(0, 100, 5), range(2, 60, 4))], ids=["few", "many"])
 def test_planner_sees_the_price_steps(browser, publish, request, loads, days):
     """Other tests share the services, so the rules name a destination of this test."""

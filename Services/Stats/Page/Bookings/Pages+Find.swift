@@ -8,7 +8,7 @@ import CarameloWebPages
 /// The search for bookings.
 extension Pages {
     func searchForm(_ context: RequestContext, text: String? = nil) -> HTML {
-        tag("form", ["class": "ask", "action": "/find", "role": "search"]) {
+        tag("form", ["class": "ask", "method": "post", "action": searchAction("/find"), "role": "search"]) {
             field(
                 context.localized("Find a booking", "Buscar una reserva"), "text", text,
                 [
@@ -86,9 +86,9 @@ extension Pages {
                     context.localized(
                         "Searched back to booking \(next). ", "Se buscó hacia atrás hasta la reserva \(next). ")
                 }
-                link(
-                    context.localized("Search earlier bookings", "Buscar en las reservas anteriores"),
-                    (["text": query.text, "after": next] as Form).link("/find"))
+                pageLink(
+                    context.localized("Search earlier bookings", "Buscar en las reservas anteriores"), "/find",
+                    ["text": query.text, "after": next])
             }
         }
     }

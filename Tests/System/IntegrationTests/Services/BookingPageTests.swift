@@ -73,12 +73,16 @@ struct BookingPageTests {
             #expect(try await page("/find?text=Ruiz&after=soon").status == 400)
 
             let form: KeyValuePairs = ["id": "ruiz.1", "by": "ana", "action": "once"]
-            for path in ["/find?text=Ruiz", "/booking?id=ruiz.1"] {
-                #expect(try await stats.ask(path).headers["location"]?.hasPrefix("/login") == true)
+            #expect(try await stats.ask("/booking?id=ruiz.1").headers["location"]?.hasPrefix("/login") == true)
+            for search in [
+                try await stats.ask("/find?text=Ruiz"), try await stats.ask("/find?search=1", form: ["text": "Ruiz"]),
+            ] {
+                #expect(search.status == 401 && !search.body.contains("Marta"))
             }
             #expect(try await stats.ask("/booking/resend", form: form).status == 401)
             let foreign = login.merging(["Origin": "https://other.example.com"]) { $1 }
             #expect(try await stats.ask("/booking/resend", form: form, headers: foreign).status == 403)
+            #expect(try await stats.ask("/find?search=1", form: ["text": "Ruiz"], headers: foreign).status == 403)
             for _ in 0..<2 { #expect(try await stats.ask("/booking/resend", form: form, headers: login).status == 303) }
             #expect(
                 try await stats.ask("/booking/resend", form: ["id": "no", "by": "ana"], headers: login).status == 404)
@@ -104,8 +108,10 @@ struct BookingPageTests {
             let shown = first.ranges(of: "/booking?id=").count
             let last = 151 - shown
             #expect(first.contains("Searched back to booking \(last). "))
-            #expect(first.contains("href=\"/find?text=perez&amp;after=\(last)\""))
-            let second = try await stats.ask("/find?text=perez&after=\(last)", headers: login).body
+            #expect(first.contains("name=\"query\" value=\"text=perez&amp;after=\(last)\""))
+            #expect(!first.contains(/(href|action)="[^"]*perez/))
+            let next: KeyValuePairs = ["query": "text=perez&after=\(last)"]
+            let second = try await stats.ask("/find?search=1", form: next, headers: login).body
             #expect(second.ranges(of: "/booking?id=").count == 150 - shown && !second.contains("Searched back"))
         }
     }
