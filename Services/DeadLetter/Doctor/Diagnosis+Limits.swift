@@ -47,7 +47,7 @@ extension Diagnosis {
         report(effects, of: policy, on: queue)
     }
 
-    /// Finds policies that drop a publisher's outcomes earlier than the queue's own limits do.
+    /// Finds policies that lower the limits of a publisher's queue, or let the full queue drop outcomes.
     mutating func checkOutcomeQueues() {
         for (_, queue) in state.outcomeQueues {
             guard let policy = queue.table("effective_policy_definition") else { continue }
@@ -56,6 +56,11 @@ extension Diagnosis {
                 return limit < queue.arguments["x-" + key].flatMap { Int($0) } ?? .max
             }
             report(effects, of: policy, on: queue)
+            guard queue.arguments["x-overflow"] ?? policy["overflow"] != "reject-publish" else { continue }
+            let foreign = queue.policy.flatMap { $0.hasPrefix("caramelo-") ? nil : $0 }
+            add(
+                "queue \(queue.name)", "lacks overflow reject-publish: when it is full, it drops the oldest outcomes",
+                fix: foreign.map(Self.override) ?? Self.runSetup, mayBeTransient: true)
         }
     }
 

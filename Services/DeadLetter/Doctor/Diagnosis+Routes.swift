@@ -34,7 +34,7 @@ extension Diagnosis {
         }
     }
 
-    /// Finds the publishers whose outcome queue or its binding is missing.
+    /// Finds the publishers whose outcome queue or one of its bindings is missing.
     mutating func checkPublishers() {
         let fix =
             "\(Self.runSetup); then restore the missed outcomes with booking-intake --publish-since TIME, "
@@ -45,13 +45,14 @@ extension Diagnosis {
                 "queue \(name).outcomes", "does not exist: the publisher \(name) receives no outcomes",
                 fix: fix + ". If the publisher has left, run bookings publisher remove \(name) instead")
         }
-        let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
-        for (name, queue) in state.outcomeQueues {
+        // A binding that all publishers share is reported once.
+        var known = Set(state.bindings.map { Definition(.binding, $0.json).title })
+        for (name, _) in state.outcomeQueues {
             let definitions = ShippedDefinitions.publisher(name, isPaused: false)
-            for binding in definitions where binding.kind == .binding && !bound.contains(binding.title) {
+            for binding in definitions where binding.kind == .binding && known.insert(binding.title).inserted {
                 add(
-                    "binding \(binding.fields.source) → \(queue.name)",
-                    "'\(binding.fields.routingKey)' is missing: the publisher receives no outcomes", fix: fix)
+                    "binding \(binding.fields.source) → \(binding.fields.destination)",
+                    "'\(binding.fields.routingKey)' is missing: a publisher can miss outcomes", fix: fix)
             }
         }
     }

@@ -63,9 +63,12 @@ def test_is_silent_on_a_busy_broker_and_finds_faults_that_setup_repairs(broker, 
             broker.api("DELETE", "bindings", VHOST, "e", binding["source"], binding["destination_type"][0], binding["destination"],
                        binding["properties_key"])
     broker.api("PUT", "policies", VHOST, "default", pattern=r"\.requests$", priority=1, definition={"max-in-memory-length": 0})
-    broker.api("DELETE", "policies", VHOST, "caramelo-commands")
+    for policy in "caramelo-commands", "caramelo-outcomes-active":
+        broker.api("DELETE", "policies", VHOST, policy)
     wait_for_findings(broker, {
         "binding event_bundles → booking_outcomes": "is missing", "binding booking_outcomes → shop-9.outcomes": "is missing",
+        "binding event_bundles → shop-9.outcomes": "is missing", "binding shop-9.outcomes → shop-9.outcomes": "is missing",
+        "queue active.outcomes": "drops the oldest outcomes",
         "policy caramelo-door": "is displaced by the policy default", "policy caramelo-commands": "is not in effect"})
 
     broker.bookings(*SETUP, "--policy-priority", "2")
@@ -114,6 +117,6 @@ def test_shared_broker_fails_only_for_what_the_operator_can_repair(broker, traff
     eventually(lambda: "Warning: The queue pricing.accepted is affected by" in doctor(broker).stdout, "the provider's limit is named")
     wait_for_findings(broker, {})
     eventually(lambda: {queue["name"] for queue in broker.api("GET", "queues", VHOST) if not str(queue.get("policy")).startswith("caramelo-")}
-               <= {"theirs", "retry.invoices", "pricing.competitors", "invoices.outcomes"},
+               <= {"theirs", "retry.invoices", "pricing.competitors", "invoices.outcomes", "booking_outcomes.unroutable"},
                "Caramelo's policies apply to all its queues")
     assert broker.api("GET", "queues", VHOST, "invoices.outcomes")["policy"] == "provider"

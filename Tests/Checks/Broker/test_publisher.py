@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import os
 
 import pika
 import pytest
@@ -56,7 +57,25 @@ def test_life_cycle(broker):
     broker.publish("booking_outcomes", "shop-7.confirmed")
     with disconnects(broker, second):
         broker.bookings("publisher", "remove", "shop-7", "--discard-outcomes")
-    assert [json.loads(item)[1]["name"] for item in broker.snapshot() ^ before] == ["caramelo-outcomes-shop-7"]
+    left = [json.loads(item)[1] for item in broker.snapshot() ^ before]
+    assert {item.get("name") or item["source"] for item in left} == {"caramelo-outcomes-shop-7", "booking_outcomes.unroutable"}
+
+
+def test_setup_protects_the_outcomes_of_a_publisher_of_2_0(broker):
+    made = output_of("bash", "-c", history.read("2.0", "helm/publishers"), "publishers", "shop-7", "shop-8", env=os.environ | {"VHOST": VHOST})
+    broker.api("POST", "definitions", **json.loads(made))
+    steps = [step["object"] for step in broker.bookings(*SETUP)]
+    assert len(steps) == len(set(steps)) and broker.bookings(*SETUP) == []
+    assert broker.api("GET", "policies", VHOST, "caramelo-outcomes-shop-7")["definition"]["overflow"] == "reject-publish"
+
+    broker.api("PUT", "permissions", VHOST, "guest", configure=".*", write=".*", read=".*")
+    broker.api("DELETE", "queues", VHOST, "shop-7.outcomes")
+    with broker.connect("guest", "guest") as connection:
+        channel = connection.channel()
+        channel.confirm_delivery()
+        channel.basic_publish("event_bundles", "shop-8.cancelled", b"{}", mandatory=True)
+        with pytest.raises(pika.exceptions.NackError):
+            channel.basic_publish("event_bundles", "shop-7.cancelled", b"{}")
 
 
 @pytest.mark.parametrize("has_policy", [True, False])
@@ -90,9 +109,21 @@ def test_name_with_bookings_needs_a_hand_over(servers, binaries):
         eventually(lambda: json.loads(output_of("bookings", "report", "--json", env=env))["bookings_confirmed"], "the booking is counted")
         done = run("bookings", "publisher", "add", name, env=env)
         assert done.returncode == 1 and "has bookings" in done.stderr
-        for arguments in [f"new-{name}"], [name, "--hand-over"]:
+        advice = f"A new name has no promotion. To allow it: bookings publisher set new-{name} --promotion\n"
+        for arguments, errors in ([f"new-{name}"], advice), ([name, "--hand-over"], ""):
             done = run("bookings", "publisher", "add", *arguments, env=env)
-            assert (done.returncode, done.stderr) == (0, "")
+            assert (done.returncode, done.stderr) == (0, errors)
+
+
+@pytest.mark.parametrize("user", [None, "monitor", "operator"])
+def test_list_without_the_services_has_unknown_terms(broker, user):
+    broker.bookings("publisher", "add", "shop-7")
+    command, url = ("publisher", "list", "--vhost", VHOST), broker.url(user) if user else ""
+    done = broker.run("bookings", *command, AMQP_URL=url)
+    assert done.returncode == 0 and "terms and held seats are unknown" in done.stderr
+    assert done.stdout.split()[-3:] == ["unknown"] * 3
+    (row,) = broker.bookings(*command, AMQP_URL=url)
+    assert row.keys().isdisjoint({"promotion", "hold_seats", "seats_held"})
 
 
 def test_every_key_takes_only_the_own_name_until_the_pause(broker):

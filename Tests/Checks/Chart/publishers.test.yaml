@@ -25,12 +25,12 @@ tests:
           - exp_labels: {severity: warning, namespace: live, queue: large.outcomes}
             exp_annotations:
               summary: 300 unread outcomes are filling large.outcomes
-              description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+              description: The publisher reads too slowly or not at all. At 64 MiB, the queue refuses events, which are then kept for a week.
               runbook_url: helm/README.md#caramelooutcomequeuefills
           - exp_labels: {severity: warning, queue: many.outcomes}
             exp_annotations:
               summary: 25000 unread outcomes are filling many.outcomes
-              description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+              description: The publisher reads too slowly or not at all. At 64 MiB, the queue refuses events, which are then kept for a week.
               runbook_url: helm/README.md#caramelooutcomequeuefills
 
   - name: a single outcome stays unread

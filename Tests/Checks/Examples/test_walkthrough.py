@@ -119,7 +119,8 @@ def reader(running, shop_database, scripts, swift_example, tmp_path):
     yield reader
     if any(user["name"] == reader.name for user in running.servers.api("GET", "users")):
         running.servers.api("DELETE", "users", reader.name)
-        running.servers.api("DELETE", "queues", running.name, f"{reader.name}.outcomes")
+        for kind in "exchanges", "queues":
+            running.servers.api("DELETE", kind, running.name, f"{reader.name}.outcomes")
 
 
 def test_guide_can_be_followed_from_its_first_page_to_its_last(reader):

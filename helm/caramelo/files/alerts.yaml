@@ -223,7 +223,7 @@ groups:
           description: Their queue is missing or full. The broker tries again every three minutes.
           runbook_url: helm/README.md#carameloretryqueuestuck
 
-  # The queue NAME.outcomes of a publisher drops messages above 64 MiB or a million messages, and after 7 days.
+  # The queue NAME.outcomes of a publisher refuses messages above 64 MiB or a million messages, and drops them after 7 days.
   - name: caramelo.publishers
     rules:
       - alert: CarameloOutcomeQueueFills
@@ -235,7 +235,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
-          description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+          description: The publisher reads too slowly or not at all. At 64 MiB, the queue refuses events, which are then kept for a week.
           runbook_url: helm/README.md#caramelooutcomequeuefills
       - record: caramelo:unread_outcomes
         expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})

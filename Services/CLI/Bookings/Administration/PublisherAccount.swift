@@ -19,6 +19,13 @@ struct PublisherAccount {
         ShippedDefinitions.isValid(publisher: name) ? policies.compactMap { inventory[$0] } : []
     }
 
+    /// Whether the broker has the publisher's exchange, which has the same name as its queue.
+    func hasExchange(in inventory: Inventory) -> Bool {
+        guard ShippedDefinitions.isValid(publisher: name) else { return false }
+        let exchange = definitions.first { $0.kind == .exchange && $0.fields.name == queue }
+        return exchange.flatMap { inventory[$0].map($0.isSatisfied) } == true
+    }
+
     /// Whether a definition is the permission that lists this publisher's routing keys.
     func isKeyPermission(_ definition: Definition) -> Bool {
         definition.user == name && definition.fields.text("exchange") == Exchange.bookings
