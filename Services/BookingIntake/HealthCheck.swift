@@ -24,6 +24,7 @@ struct HealthCheck: Sendable {
             let pending = connection.enqueue(PendingBookings.summary)
             let due = connection.enqueue(InboxStatus.oldestDueCommand)
             let refusals = connection.enqueue(RefusedEventRows.refusals)
+            let expiries = connection.enqueue(ExpiredEvents.recent)
             let offers = connection.enqueue(OfferRows.summary)
             let tariffZone = connection.enqueue(TariffRows.zoneInUse)
             let epochs = connection.enqueue(Incidents.query)
@@ -40,6 +41,8 @@ struct HealthCheck: Sendable {
             health.offers = .init(count: try outdated.int("offers"), since: try outdated.optionalTime("since_ms"))
             let refused = try connection.rows(of: refusals).map(ServiceHealth.Refusal.init)
             health.refusals = refused.isEmpty ? nil : refused
+            let expired = try connection.rows(of: expiries).map(ServiceHealth.Refusal.init)
+            health.expired = expired.isEmpty ? nil : expired
             let incidents = try Incidents(try connection.rows(of: epochs))
             health.loss = incidents.recentLoss(at: health.at)
 

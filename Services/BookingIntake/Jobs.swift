@@ -49,7 +49,7 @@ extension Handlers {
             },
             BackgroundJob("heartbeat", every: .seconds(1), work: database.runHeartbeat),
             BackgroundJob("refused events", every: .seconds(1)) {
-                try await RefusedEvents(database: database).runOnce(broker.offer)
+                try await RefusedEvents(database: database).runOnce(broker)
             },
             BackgroundJob("logins", every: .seconds(5), work: logins.reload),
             BackgroundJob("checkpoints", every: checkpoints.interval / 2, startsAtOnce: true) {
@@ -70,7 +70,7 @@ extension Handlers {
             { try await ReplyAddressRows.deleteExpired(in: database) },
             { try await GroupReplies.deleteExpired(in: database) }, { try await EditLog.deleteExpired(in: database) },
             { try await ErasureProgress.deleteExpired(in: database) },
-            RefusedEventRows(database: database).deleteExpired,
+            ExpiredEvents(database: database).delete,
             { try await HoldRows.deleteExpired(in: database) })
     }
 }

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// Findings about consumers that make no progress, and about listeners that refuse events.
+/// Findings about consumers that make no progress.
 extension HealthChecks {
     /// The stalls of queues that have a consumer, one for each queue.
     var stalls: [ServiceHealth.Stall] {
@@ -16,9 +16,7 @@ extension HealthChecks {
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
 
-    var progressFindings: [Finding] {
-        stalls.map(finding) + (replies.byService[.bookingIntake]?.compactMap(\.refusals).first ?? []).map(finding)
-    }
+    var progressFindings: [Finding] { stalls.map(finding) + listenerFindings }
 
     private func finding(about stall: ServiceHealth.Stall) -> Finding {
         let service = HealthStep.service(consuming: stall.queue)
@@ -50,20 +48,5 @@ extension HealthChecks {
             "remove the cause of the error. The messages are retried; replay those that have become dead letters",
             "corrija la causa del error. Los mensajes se reintentan; reenvíe los que ya sean mensajes fallidos")
         return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice, fault: fault)
-    }
-
-    /// This is only a note, because any publisher can fill its own queue, and no other work waits for that queue.
-    private func finding(about refusal: ServiceHealth.Refusal) -> Finding {
-        let key = refusal.routingKey
-        let text = localized(
-            "a listener's queue has refused events of \(refusal.exchange) with the key \(key) since \(refusal.since)",
-            "la cola de un suscriptor rechaza eventos de \(refusal.exchange) con la clave \(key) desde \(refusal.since)"
-        )
-        let advice = localized(
-            "`rabbitmqctl list_bindings` shows the queue. When the queue has room and responds, "
-                + "the events are published again",
-            "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio y responda, "
-                + "los eventos se publican de nuevo")
-        return Finding(level: .note, code: "listener_refuses", service: nil, text: text, fix: advice)
     }
 }

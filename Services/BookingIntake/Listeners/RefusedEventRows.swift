@@ -1,6 +1,5 @@
 import CarameloContract
 import CarameloPostgres
-import Logging
 
 /// An exchange and a routing key for which refused events are stored.
 struct RefusedKey: Sendable {
@@ -16,8 +15,6 @@ struct RefusedEventRows: Sendable {
 
     /// The delay after an attempt doubles from 2 s to 5 minutes.
     private static let retryDelay: PostgresStatement = "least(2 << least(failures, 8), 300) * interval '1 second'"
-    /// Matches the time for which a publisher's own queue keeps its outcomes.
-    private static let refusalRetention = Duration.seconds(7 * 86_400)
 
     /// Stores refused events, except for duplicates. If a booking was erased while its event was in transit, the
     /// personal data is removed from the event.
@@ -85,6 +82,17 @@ struct RefusedEventRows: Sendable {
         }
     }
 
+    /// Records whether the queue of the key's publisher is at fault. The attempts then reach no other listener, so
+    /// their delay stays at 16 s.
+    func record(_ fault: PublisherQueue.Fault?, of key: RefusedKey) async throws {
+        try await database.run(
+            """
+            UPDATE refused_keys SET publisher_queue = \(fault?.rawValue)::text,
+                failures = CASE WHEN \(fault != nil)::boolean THEN least(failures, 3) ELSE failures END
+            WHERE \(key.condition)
+            """)
+    }
+
     /// Deletes events that the broker has accepted, and resets their key's delay.
     func delete(_ events: [RefusedEvent], of key: RefusedKey) async throws {
         if events.isEmpty { return }
@@ -107,32 +115,10 @@ struct RefusedEventRows: Sendable {
         }
     }
 
-    /// Deletes the events that have been refused for a week, and logs an error.
-    func deleteExpired() async throws {
-        while true {
-            let rows = try await database.run(
-                """
-                WITH gone AS (
-                    DELETE FROM refused_events WHERE ctid = ANY(ARRAY(
-                        SELECT ctid FROM refused_events WHERE stored_at < \(ago: Self.refusalRetention) LIMIT 10000))
-                    RETURNING exchange, routing_key)
-                SELECT exchange, routing_key, count(*)::text AS count FROM gone GROUP BY 1, 2
-                """)
-            if rows.isEmpty { return }
-            for row in rows {
-                var metadata: Logger.Metadata = [:]
-                for name: StaticString in ["exchange", "routing_key", "count"] {
-                    metadata[name.description] = .string(try row.string(name))
-                }
-                database.logger.error("deleted events that a listener has refused for a week", metadata: metadata)
-            }
-        }
-    }
-
-    /// The 20 keys that have been refused for the longest time.
+    /// Up to 20 keys: those of missing queues, and then those that have been refused for the longest time.
     static let refusals: PostgresStatement = """
-        SELECT exchange, routing_key, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM refused_keys
-        ORDER BY since LIMIT 20
+        SELECT exchange, routing_key, publisher_queue, \(milliseconds: "since") AS since_ms FROM refused_keys
+        ORDER BY publisher_queue, since LIMIT 20
         """
 }
 
@@ -140,7 +126,8 @@ extension ServiceHealth.Refusal {
     init(_ row: PostgresRow) throws(PostgresError) {
         self.init(
             exchange: try row.string("exchange"), routingKey: try row.string("routing_key"),
-            since: try row.time("since_ms"))
+            since: try row.time("since_ms"),
+            publisherQueue: try row.optionalString("publisher_queue").flatMap(PublisherQueue.Fault.init))
     }
 }
 

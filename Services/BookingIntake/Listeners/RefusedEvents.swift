@@ -3,14 +3,22 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
+/// The broker operations of ``RefusedEvents``. Tests implement them without a broker.
+protocol Listeners: Sendable {
+    /// Publishes events once, and returns for each whether the broker has accepted it.
+    func offer(_ events: [Publication]) async throws -> [Bool]
+    /// Publishes an event to its publisher's queue alone, and returns why that queue did not take it.
+    func offer(toPublisher event: Publication) async throws -> PublisherQueue.Fault?
+}
+
+extension BrokerAccess: Listeners {}
+
 /// Stores the events that a listener's queue has refused, and publishes them again when the queue has room.
 ///
 /// Each attempt also sends a duplicate to all other listeners. An attempt therefore begins with a single event, which
-/// differs each time, and continues only while the broker accepts the events.
+/// differs each time, and continues only while the broker accepts the events. A publisher's event is first offered to
+/// that publisher alone, so that a publisher who never reads its queue causes no duplicates.
 struct RefusedEvents: Sendable {
-    /// Publishes events once, and returns for each whether the broker has accepted it.
-    typealias Offer = @Sendable ([Publication]) async throws -> [Bool]
-
     let database: Database
 
     private static let maxBatchSize = 256
@@ -27,11 +35,11 @@ struct RefusedEvents: Sendable {
     }
 
     /// Makes an attempt for each routing key that is due.
-    func runOnce(_ offer: Offer) async throws {
-        while !Task.isCancelled, let key = try await rows.claimKey() { try await publish(key, offer) }
+    func runOnce(_ listeners: some Listeners) async throws {
+        while !Task.isCancelled, let key = try await rows.claimKey() { try await publish(key, to: listeners) }
     }
 
-    private func publish(_ key: RefusedKey, _ offer: Offer) async throws {
+    private func publish(_ key: RefusedKey, to listeners: some Listeners) async throws {
         var batchSize = 1
         while true {
             let events = try await rows.events(of: key, limit: batchSize)
@@ -42,7 +50,12 @@ struct RefusedEvents: Sendable {
                 }
                 return publication
             }
-            let accepted = zip(events, try await offer(publications)).filter(\.1).map(\.0)
+            if batchSize == 1, key.exchange == PublisherQueue.exchange {
+                let fault = try await listeners.offer(toPublisher: publications[0])
+                try await rows.record(fault, of: key)
+                if fault != nil { return }
+            }
+            let accepted = zip(events, try await listeners.offer(publications)).filter(\.1).map(\.0)
             try await rows.delete(accepted, of: key)
             if accepted.count < events.count { return }
             batchSize = min(batchSize * 2, Self.maxBatchSize)

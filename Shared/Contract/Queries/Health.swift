@@ -116,16 +116,22 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let exchange: String
         package let routingKey: String
         package let since: Timestamp
+        /// Why the publisher of the events cannot receive them; nil if the refusal may come from another listener.
+        package let publisherQueue: PublisherQueue.Fault?
 
-        package init(exchange: String, routingKey: String, since: Timestamp) {
+        package init(
+            exchange: String, routingKey: String, since: Timestamp, publisherQueue: PublisherQueue.Fault? = nil
+        ) {
             self.exchange = exchange
             self.routingKey = routingKey
             self.since = since
+            self.publisherQueue = publisherQueue
         }
 
         private enum CodingKeys: String, CodingKey {
             case exchange, since
             case routingKey = "routing_key"
+            case publisherQueue = "publisher_queue"
         }
     }
 
@@ -274,6 +280,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var locked: [String]?
     /// The routing keys for which a listener's queue refuses events. Only booking-intake reports them.
     package var refusals: [Refusal]?
+    /// The routing keys whose refused events booking-intake has deleted in the last day, because they were too old.
+    package var expired: [Refusal]?
     /// The open dead letters. Only dead-letter reports them.
     package var letters: Waiting?
     /// The reasons why this replica is not ready, apart from ``missing``.

@@ -49,22 +49,6 @@ package struct BrokerAccess: BackgroundBroker {
     /// Queues replies for sending. Like all replies, they are best effort.
     package func send(_ replies: [Reply]) { replier.send(replies) }
 
-    /// Publishes events without retrying. A new connection is used, so that a listener's queue cannot delay other
-    /// messages.
-    /// - Returns: for each event, whether all of its queues have accepted it.
-    package func offer(_ events: [Publication]) async throws -> [Bool] {
-        let connection = service.connection("refused events", .auxiliary, PublishingRole())
-        defer { Task { await connection.stop() } }
-        await connection.start()
-        let unconfirmed = try await withTaskCancellationHandler {
-            Set(try await connection.publish(events).map(\.index))
-        } onCancel: {
-            Task { await connection.stop() }
-        }
-        for index in unconfirmed { publisher.listeners.refusals.record(events[index], logger: service.logger) }
-        return events.indices.map { !unconfirmed.contains($0) }
-    }
-
     package func waiting(in queue: String) async -> Int? {
         guard let counts = await inspector.queueCounts(of: queue), AMQPConnection.isFromLeader(counts) else {
             return nil

@@ -64,6 +64,22 @@ final class Inspector: Sendable {
         }
     }
 
+    /// Whether the broker confirms that a queue outside the topology does not exist.
+    func isMissing(_ queue: String) async -> Bool {
+        let isMissing = await connection.perform { _, connection throws(AMQPError) -> Bool in
+            let channel = TopologyDeclaration.channel
+            do throws(AMQPError) {
+                try connection.declareQueueWithoutCounts(queue, isPassive: true, arguments: [:], channel: channel)
+                return false
+            } catch {
+                guard error.isAboutTopology else { throw error }
+                try connection.reopenChannel(channel)
+                return error.code == .server(404)
+            }
+        }
+        return isMissing ?? false
+    }
+
     /// Checks or redeclares a part of the topology.
     func refresh(_ part: TopologyDeclaration.Part) async {
         await connection.perform { [topology] _, connection throws(AMQPError) in

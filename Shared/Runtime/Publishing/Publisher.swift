@@ -156,6 +156,6 @@ package struct Publisher: Sendable {
 }
 
 extension Unconfirmed.Reason {
-    fileprivate var isReturn: Bool { if case .returned = self { true } else { false } }
+    var isReturn: Bool { if case .returned = self { true } else { false } }
     var isLoss: Bool { if case .lost = self { true } else { false } }
 }

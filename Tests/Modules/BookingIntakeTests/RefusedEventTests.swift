@@ -7,6 +7,25 @@ import Testing
 
 @testable import CarameloBookingIntake
 
+/// Records the ids of the events that reach all listeners.
+private final class SampleListeners: Listeners {
+    let ids = Mutex<[String]>([])
+    private let accepts: Bool
+    private let fault: PublisherQueue.Fault?
+
+    init(accepts: Bool, fault: PublisherQueue.Fault?) {
+        self.accepts = accepts
+        self.fault = fault
+    }
+
+    func offer(_ events: [Publication]) -> [Bool] {
+        ids.withLock { $0 += events.compactMap(\.message.messageID) }
+        return events.map { _ in accepts }
+    }
+
+    func offer(toPublisher event: Publication) -> PublisherQueue.Fault? { fault }
+}
+
 @Suite(
     "Stored events that a listener refused",
     .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
@@ -23,14 +42,13 @@ struct RefusedEventTests {
     }
 
     /// Runs a round that is due, and returns the ids of the events that it has published.
-    private func attempt(_ intake: Intake, isAccepted: Bool) async throws -> [String] {
+    private func attempt(_ intake: Intake, isAccepted: Bool, fault: PublisherQueue.Fault? = nil) async throws
+        -> [String]
+    {
         try await intake.execute("UPDATE refused_keys SET attempted_at = now() - interval '1 hour', failures = 9")
-        let ids = Mutex<[String]>([])
-        try await RefusedEvents(database: intake.database).runOnce { events in
-            ids.withLock { $0 += events.compactMap(\.message.messageID) }
-            return events.map { _ in isAccepted }
-        }
-        return ids.withLock { $0 }
+        let listeners = SampleListeners(accepts: isAccepted, fault: fault)
+        try await RefusedEvents(database: intake.database).runOnce(listeners)
+        return listeners.ids.withLock { $0 }
     }
 
     @Test("are attempted one at a time in rotation, and all published once the queue has room")
@@ -43,6 +61,23 @@ struct RefusedEventTests {
             #expect(try await attempt(intake, isAccepted: true).sorted() == ["a", "b", "c", "d"])
             #expect(try await attempt(intake, isAccepted: true) == [])
             #expect(try await intake.health().refusals == nil)
+        }
+    }
+
+    @Test("reach no other listener while their publisher's queue is at fault, and a missing queue is reported first")
+    func publisherQueue() async throws {
+        try await Intake.with { intake in
+            for number in 1...20 {
+                try await intake.handle(refusal("a", key: "full-\(number).confirmed"))
+            }
+            #expect(try await attempt(intake, isAccepted: false, fault: .refusing) == [])
+            #expect(try await intake.selectInt("SELECT max(failures) FROM refused_keys") == 3)
+            try await intake.handle(refusal("b"))
+            try await intake.execute("UPDATE refused_keys SET publisher_queue = 'missing' WHERE routing_key ^@ 'shop'")
+            let reported = try #require(try await intake.health().refusals)
+            #expect(reported.prefix(2).map(\.publisherQueue) == [.missing, .refusing])
+            #expect(try await attempt(intake, isAccepted: false).count == 21)
+            #expect(try await intake.health().refusals?.compactMap(\.publisherQueue) == [])
         }
     }
 
@@ -66,7 +101,7 @@ struct RefusedEventTests {
         }
     }
 
-    @Test("are deleted after a week")
+    @Test("are deleted after a week, which health reports for a day")
     func deletion() async throws {
         try await Intake.with { intake in
             for id in ["old", "new"] { try await intake.handle(refusal(id)) }
@@ -74,6 +109,13 @@ struct RefusedEventTests {
                 "UPDATE refused_events SET stored_at = now() - interval '8 days' WHERE event_id = 'old'")
             try await intake.handlers.deleteExpiredRows()
             #expect(try await attempt(intake, isAccepted: true) == ["new"])
+            try await intake.handlers.deleteExpiredRows()
+            let health = try await intake.health()
+            #expect(health.refusals == nil && health.expired?.map(\.routingKey) == ["shop-7.confirmed"])
+            #expect(try #require(health.expired?.first).since < health.at.advanced(bySeconds: -7 * 86_400))
+            try await intake.execute("UPDATE expired_keys SET deleted_at = now() - interval '25 hours'")
+            try await intake.handlers.deleteExpiredRows()
+            #expect(try await intake.health().expired == nil)
         }
     }
 

@@ -154,6 +154,23 @@ private let cases: [Case] = [
             .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)
         ]
     },
+    Case("a publisher's queue is missing", .problem, ["outcome_queue_missing"], "shop-7.outcomes does not exist") {
+        $0.replies.byService[.bookingIntake]?[0].refusals = ["shop-7.confirmed", "shop-7.cancelled"].map {
+            .init(exchange: "booking_outcomes", routingKey: $0, since: Situation.now, publisherQueue: .missing)
+        }
+    },
+    Case("a publisher's queue is full", .ok, ["listener_refuses"], "shop-7.outcomes is full") {
+        $0.replies.byService[.bookingIntake]?[0].refusals = [
+            .init(
+                exchange: "booking_outcomes", routingKey: "shop-7.changed", since: Situation.now,
+                publisherQueue: .refusing)
+        ]
+    },
+    Case("refused events have expired", .ok, ["events_expired"], "shop-7.cancelled were refused for a week") {
+        $0.replies.byService[.bookingIntake]?[0].expired = [
+            .init(exchange: "booking_outcomes", routingKey: "shop-7.cancelled", since: Situation.now)
+        ]
+    },
     Case("dead letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
         $0.replies.byService[.deadLetter]?[0].letters = Situation.waiting("l1", seconds: 90_000)
         $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
@@ -266,7 +283,9 @@ private struct HealthReportTests {
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }
         #expect(found == example.findings)
-        let concerns = ["data_lost", "replica_", "restricted", "listener_", "quarantine", "not_asked", "topology_"]
+        let concerns = [
+            "data_lost", "replica_", "restricted", "listener_", "quarantine", "not_asked", "topology_", "events_",
+        ]
         let isWell = example.status == .ok && !found.contains { concerns.contains(where: $0.contains) }
         #expect((report.summary(in: .english) == "All is well.") == isWell)
         let text = report.findings.map { "\($0.text) \($0.fix)" }.joined(separator: "\n")
