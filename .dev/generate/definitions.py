@@ -1,8 +1,10 @@
 #!/usr/bin/python3
-"""Generates helm/caramelo/files/definitions.json: the broker's topology, policies, and users with the least permissions.
+"""Generates helm/caramelo/files/definitions.json: the broker's topology and policies.
 
 policies.json has the policies alone, for brokers in which the services declare the topology.
-shipped.json, which is compiled into the executables, also has the templates for publishers.
+permissions.json has the least permissions of each user. It is a separate file, because its import fails if a user is missing.
+None of these files defines a user, because an import would replace the user's password.
+shipped.json, which is compiled into the executables, also has the users, and the templates for publishers and clerks.
 permissions.tsv collects the patterns of every version, by which `bookings broker setup` recognizes unedited permissions.
 The sources are the published contract with its routes.json (Shared/AsyncAPI), and helm/caramelo/files/services.yaml.
 """
@@ -25,6 +27,7 @@ from services import SERVICES  # noqa: E402
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILE = ROOT / "helm" / "caramelo" / "files" / "definitions.json"
 POLICIES_FILE = FILE.with_name("policies.json")
+USER_PERMISSIONS_FILE = FILE.with_name("permissions.json")
 SHIPPED_FILE = ROOT / "Shared" / "Drivers" / "Management" / "shipped.json"
 PERMISSIONS_FILE = SHIPPED_FILE.with_name("permissions.tsv")
 ASYNCAPI = ROOT / "Shared" / "AsyncAPI"
@@ -106,8 +109,7 @@ def definitions() -> dict:
     users, permissions, topics = [], [], []
 
     def user(name, configure, write, read, keys=None, tags=(), bindable=NOTHING):
-        users.append({"name": name, "password_hash": "", "hashing_algorithm": "rabbit_password_hashing_sha256",
-                      "tags": list(tags)})
+        users.append({"name": name, "tags": list(tags)})
         permissions.append({"user": name, "vhost": "/", "configure": configure, "write": write, "read": read})
         for exchange, allowed in (keys or {}).items():
             topics.append({"user": name, "vhost": "/", "exchange": exchange, "write": allowed, "read": bindable})
@@ -125,7 +127,9 @@ def definitions() -> dict:
         checked = facts.get("checks", [])
         keys |= dict.fromkeys(checked, NOTHING)
         own_made = made.get(name, [])
-        user(name, pattern(own_made), pattern(exchanges_used + checked + SEEN), pattern(consumed[name] + own_made), keys)
+        # The service that publishes outcomes also checks whether a publisher's queue exists.
+        seen = SEEN + (["*.outcomes"] if "booking_outcomes" in checked else [])
+        user(name, pattern(own_made), pattern(exchanges_used + checked + seen), pattern(consumed[name] + own_made), keys)
     user("upstream", OWN_QUEUE, pattern(["bookings"]), f"^({READABLE_REPLIES})$", {"bookings": routes.permission("upstream")})
     # For the commands `bookings` and `dead-letter`.
     user("operator", OWN_QUEUE, r"^(bookings|dead-letter\.operations|dead-letters|amq\.gen-.*)$",
@@ -134,10 +138,11 @@ def definitions() -> dict:
     # For KEDA and Prometheus, which read the lengths of queues.
     user("monitor", NOTHING, NOTHING, NOTHING, tags=("monitoring",))
     # For the chaos verifier, which sends an operator's commands, and observes all events in queues of its own.
+    # It must never replace an installation's tariff.
     own_queues = "caramelo-chaos-*"
     user("chaos", "^caramelo-chaos-.*$", pattern(["bookings", own_queues]),
          pattern(["bookings", "booking_notifications", "booking_outcomes", "customer_events", own_queues]),
-         {"bookings": routes.permission("operator")}, bindable=".*")
+         {"bookings": routes.permission("operator", without="tariff.set")}, bindable=".*")
     durable = {"vhost": "/", "durable": True, "auto_delete": False}
     return {
         "vhosts": [{"name": "/"}],
@@ -152,6 +157,21 @@ def definitions() -> dict:
                       "routing_key": key, "arguments": {}} for source, queue, key in sorted(bindings)]
         + [{"source": source, "vhost": "/", "destination": exchange, "destination_type": "exchange",
             "routing_key": key, "arguments": {}} for source, exchange, key in sorted(sources)],
+    }
+
+
+def clerk_templates() -> dict[str, publishers.Objects]:
+    """The permissions for `bookings clerk`, with each role's name as the user.
+
+    Clerks may not read the exchange `bookings`, so the pattern `read` of their topic permission grants nothing. It marks the
+    user's role, and must be the same in every release.
+    """
+    roles = ("clerk", "accountant")
+    return {
+        "clerk_permissions": [{"user": role, "vhost": "/", "configure": OWN_QUEUE, "write": pattern(["bookings"]),
+                               "read": f"^({READABLE_REPLIES})$"} for role in roles],
+        "clerk_topics": [{"user": role, "vhost": "/", "exchange": "bookings", "write": routes.permission(role),
+                          "read": f"^caramelo-{role}$"} for role in roles],
     }
 
 
@@ -198,7 +218,7 @@ def text(sections: dict) -> str:
 
 
 def check_pattern_lengths(sections: dict) -> None:
-    for item in sections["permissions"] + sections["topic_permissions"] + sections["policies"]:
+    for item in sections["permissions"] + sections["topic_permissions"] + sections["clerk_topics"] + sections["policies"]:
         for field in ("configure", "write", "read", "pattern"):
             if len(item.get(field, "")) > MAX_PATTERN_LENGTH:
                 sys.exit(f"{field} of {item.get('user') or item['name']} is longer than {MAX_PATTERN_LENGTH} characters")
@@ -212,13 +232,18 @@ def permission_patterns(shipped: dict[str, publishers.Objects]) -> set[str]:
 
 
 def files() -> output.Files:
-    sections = definitions()
-    check_pattern_lengths(sections)
-    shipped = {**sections, **publishers.templates()}
+    shipped = {**definitions(), **publishers.templates(), **clerk_templates()}
+    check_pattern_lengths(shipped)
+
+    def excerpt(*names: str) -> str:
+        return text({name: shipped[name] for name in names})
+
     patterns = {*PERMISSIONS_FILE.read_text(encoding="utf-8").splitlines(keepends=True), *permission_patterns(shipped)}
-    return {FILE: text(sections), SHIPPED_FILE: text({**shipped, "reserved_names": publishers.RESERVED_NAMES}),
-            PERMISSIONS_FILE: "".join(sorted(patterns)),
-            POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
+    return {FILE: excerpt("vhosts", "policies", "exchanges", "queues", "bindings"),
+            POLICIES_FILE: excerpt("vhosts", "policies"),
+            USER_PERMISSIONS_FILE: excerpt("permissions", "topic_permissions"),
+            SHIPPED_FILE: text({**shipped, "reserved_names": publishers.RESERVED_NAMES}),
+            PERMISSIONS_FILE: "".join(sorted(patterns))}
 
 
 if __name__ == "__main__":

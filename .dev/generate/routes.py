@@ -41,19 +41,19 @@ def _alternatives(keys: list[str]) -> str:
     return "|".join(rf"{word}\.({'|'.join(rest)})" for word, rest in endings.items())
 
 
-def allowed_keys(sender: str, name: str) -> str:
+def allowed_keys(sender: str, name: str, without: str = "") -> str:
     """The keys that a sender may use, as alternatives of a regular expression. `name` matches a publisher's name."""
-    own = [route for route in ROUTES if sender in route.senders]
+    own = [route for route in ROUTES if sender in route.senders and route.key != without]
     alternatives = [_alternatives([route.key for route in own if not route.is_named])]
     if named := [route.key for route in own if route.is_named]:
         alternatives.append(rf"({_alternatives(named)})\.{name}")
     return "|".join(alternatives)
 
 
-def permission(sender: str) -> str:
-    """The topic permission of `upstream` or `operator` on the exchange `bookings`."""
+def permission(sender: str, without: str = "") -> str:
+    """The topic permission on the exchange `bookings` of a sender that is no publisher, except for the key `without`."""
     # `$` alone would also match before a final line break.
-    return rf"^({allowed_keys(sender, PUBLISHER_NAME)})(?!\n)$"
+    return rf"^({allowed_keys(sender, PUBLISHER_NAME, without)})(?!\n)$"
 
 
 def query_queues() -> list[str]:

@@ -98,6 +98,17 @@ flightScheduleAnswer:
   bindings:
     amqp: {messageType: flight.schedule.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+flightRescheduleAnswer:
+  name: flight.reschedule.answer
+  title: Reply to flight.reschedule
+  summary: Sent to the `reply_to` queue of `flight.reschedule`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/flight.reschedule.answer.json}
+  bindings:
+    amqp: {messageType: flight.reschedule.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
 flightCancelAnswer:
   name: flight.cancel.answer
   title: Reply to flight.cancel
@@ -454,6 +465,41 @@ tariffSetAnswer:
   bindings:
     amqp: {messageType: tariff.set.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+publisherSetAnswer:
+  name: publisher.set.answer
+  title: Reply to publisher.set
+  summary: Sent to the `reply_to` queue of `publisher.set`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/publisher.set.answer.json}
+  bindings:
+    amqp: {messageType: publisher.set.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+queryPublishersAnswer:
+  name: query.publishers.answer
+  title: Reply to query.publishers
+  summary: Sent to the `reply_to` queue of `query.publishers`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.publishers.answer.json}
+  bindings:
+    amqp: {messageType: query.publishers.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
+queryHoldersAnswer:
+  name: query.holders.answer
+  title: Reply to query.holders
+  summary: Sent to the `reply_to` queue of `query.holders`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.holders.answer.json}
+  bindings:
+    amqp: {messageType: query.holders.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
 queryTariffAnswer:
   name: query.tariff.answer
   title: Reply to query.tariff

@@ -62,9 +62,9 @@ info:
     outcome, and its id remains unused.
 
     **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
-    order. The same applies to commands that set the tariff, or the same flight or destination. If a booking's request is
-    still queued or pending, a command about the booking waits for the outcome. A replayed dead letter arrives late. Events
-    can arrive in any order; the field `change` identifies the latest version of a booking.
+    order. The same applies to commands that set the tariff, or the same flight, destination or publisher. If a booking's
+    request is still queued or pending, a command about the booking waits for the outcome. A replayed dead letter arrives
+    late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
 
     A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
 
@@ -74,15 +74,15 @@ info:
     | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `customer.forget`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `query.tariff_revision`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
     | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote`, `query.prices` |
-    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
-    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
+    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.reschedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
+    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.reschedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change` |
     | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
     | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `query.passengers`, `trip.change`, `trip.exchange` |
-    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change`, `trip.cancel`, `trip.exchange` |
+    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. Only a key without a publisher's name can override this refusal, where the command has `force`. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.reschedule`, `flight.cancel`, `seats.hold`, `query.passengers`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `sale_closed` | The flight's `sale_ends_at` has passed, or the flight or destination has no price yet. | `booking.change`, `seats.hold`, `query.quote`, `trip.change` |
     | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold`, `trip.change` |
     | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change`, `trip.change` |
-    | `too_many_holds` | The publisher would hold more than `HOLD_MAX_SEATS` seats. | `seats.hold` |
+    | `too_many_holds` | The publisher would hold more seats than its terms or `HOLD_MAX_SEATS` allow. Ask the airline. | `seats.hold` |
     | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
     | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
     | `tariff_changed` | The stored tariff is not the revision in `replaces`. Get it with `query.tariff`, and edit it again. | `tariff.set`, `query.tariff_preview` |
@@ -127,8 +127,10 @@ channels:
   bookingComment: {$ref: channels.yaml#/bookingComment}
   bookingOwnComment: {$ref: channels.yaml#/bookingOwnComment}
   bookingRecord: {$ref: channels.yaml#/bookingRecord}
+  bookingOwnRecord: {$ref: channels.yaml#/bookingOwnRecord}
   destinationSet: {$ref: channels.yaml#/destinationSet}
   flightSchedule: {$ref: channels.yaml#/flightSchedule}
+  flightReschedule: {$ref: channels.yaml#/flightReschedule}
   flightCancel: {$ref: channels.yaml#/flightCancel}
   customerForget: {$ref: channels.yaml#/customerForget}
   seatsHold: {$ref: channels.yaml#/seatsHold}
@@ -178,6 +180,9 @@ channels:
   queryOwnSales: {$ref: channels.yaml#/queryOwnSales}
   queryRevenue: {$ref: channels.yaml#/queryRevenue}
   tariffSet: {$ref: channels.yaml#/tariffSet}
+  publisherSet: {$ref: channels.yaml#/publisherSet}
+  queryPublishers: {$ref: channels.yaml#/queryPublishers}
+  queryHolders: {$ref: channels.yaml#/queryHolders}
   queryTariff: {$ref: channels.yaml#/queryTariff}
   queryTariffRevision: {$ref: channels.yaml#/queryTariffRevision}
   queryTariffPreview: {$ref: channels.yaml#/queryTariffPreview}
@@ -714,6 +719,25 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/bookingRecordAnswer'}
+  receiveBookingOwnRecord:
+    action: receive
+    channel: {$ref: '#/channels/bookingOwnRecord'}
+    summary: Backfill a booking that another system has confirmed. Acts for one publisher.
+    description: |-
+      Operators use this command to give reports and forecasts historical data. The booking is stored once as
+      confirmed, with the given amounts. The statistics count the booking and its candies on the day of
+      `confirmed_at`. The customer counts as registered, but earns no loyalty points.
+
+      The booking takes no seat, nobody is notified, and the destination need not be registered.
+      `booking.cancel` only subtracts the booking from the statistics.
+    messages:
+    - {$ref: '#/channels/bookingOwnRecord/messages/bookingRecord'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/bookingRecordAnswer'}
   receiveDestinationSet:
     action: receive
     channel: {$ref: '#/channels/destinationSet'}
@@ -772,6 +796,21 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/flightScheduleAnswer'}
+  receiveFlightReschedule:
+    action: receive
+    channel: {$ref: '#/channels/flightReschedule'}
+    summary: Change the times of a flight, as for a delay.
+    description: |-
+      The command works as `flight.schedule` does, and keeps its order with that command, but changes neither
+      the route, the seats nor the amounts. An unregistered flight is refused with `unknown_flight`.
+    messages:
+    - {$ref: '#/channels/flightReschedule/messages/flightReschedule'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/flightRescheduleAnswer'}
   receiveFlightCancel:
     action: receive
     channel: {$ref: '#/channels/flightCancel'}
@@ -988,11 +1027,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnQuote'}
     summary: Get the price of a booking without making it. Acts for one publisher.
-    description: |-
-      The quote has the present price. If the query has a `flight_id`, the reply has the price of one seat in a
-      party of `seats` on that flight, repeats the id, and includes a `reason` if the party cannot be booked
-      now. An unregistered destination gets `unknown_destination`. A flight or destination that has no price
-      yet gets the refusal `sale_closed`.
+    description: The quote has the promotion only if that publisher's terms allow it.
     messages:
     - {$ref: '#/channels/queryOwnQuote/messages/queryQuote'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1407,6 +1442,25 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/tariffSetAnswer'}
+  receivePublisherSet:
+    action: receive
+    channel: {$ref: '#/channels/publisherSet'}
+    summary: Set whether a publisher has the promotion, and how much it may hold.
+    description: |-
+      Under a routing key with the publisher's name, the promotion is 0 %, also in holds and quotes, until
+      `promotion` is true. Keys without a name always have the promotion. `hold_seats` replaces
+      `HOLD_MAX_SEATS` for that name; a lower limit leaves the existing holds in place.
+
+      An omitted field keeps its value, and `remove` removes `hold_seats`. `message_id` works as in
+      `destination.set`.
+    messages:
+    - {$ref: '#/channels/publisherSet/messages/publisherSet'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/publisherSetAnswer'}
   receiveQueryTariff:
     action: receive
     channel: {$ref: '#/channels/queryTariff'}

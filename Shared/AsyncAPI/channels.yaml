@@ -89,6 +89,14 @@ bookingRecord:
   messages:
     bookingRecord: {$ref: requests.yaml#/bookingRecord}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+bookingOwnRecord:
+  address: booking.record.{publisher}
+  description: Like `booking.record`, but acts for the named publisher, and reaches no other publisher's bookings.
+  messages:
+    bookingRecord: {$ref: requests.yaml#/bookingRecord}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 destinationSet:
   address: destination.set
   description: Register or change a destination.
@@ -100,6 +108,12 @@ flightSchedule:
   description: Register or change a flight.
   messages:
     flightSchedule: {$ref: requests.yaml#/flightSchedule}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+flightReschedule:
+  address: flight.reschedule
+  description: Change the times of a flight, as for a delay.
+  messages:
+    flightReschedule: {$ref: requests.yaml#/flightReschedule}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 flightCancel:
   address: flight.cancel
@@ -434,6 +448,26 @@ tariffSet:
   messages:
     tariffSet: {$ref: requests.yaml#/tariffSet}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+publisherSet:
+  address: publisher.set
+  description: Set whether a publisher has the promotion, and how much it may hold.
+  messages:
+    publisherSet: {$ref: requests.yaml#/publisherSet}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryPublishers:
+  address: query.publishers
+  description: List the publishers' terms and held seats.
+  messages:
+    queryPublishers: {$ref: requests.yaml#/queryPublishers}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+queryHolders:
+  address: query.holders
+  description: List who holds seats on a flight.
+  messages:
+    queryHolders: {$ref: requests.yaml#/queryHolders}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 queryTariff:
   address: query.tariff
   description: Get the rules by which seats are priced.
@@ -812,6 +846,7 @@ replies:
     bookingRecordAnswer: {$ref: answers.yaml#/bookingRecordAnswer}
     destinationSetAnswer: {$ref: answers.yaml#/destinationSetAnswer}
     flightScheduleAnswer: {$ref: answers.yaml#/flightScheduleAnswer}
+    flightRescheduleAnswer: {$ref: answers.yaml#/flightRescheduleAnswer}
     flightCancelAnswer: {$ref: answers.yaml#/flightCancelAnswer}
     customerForgetAnswer: {$ref: answers.yaml#/customerForgetAnswer}
     seatsHoldAnswer: {$ref: answers.yaml#/seatsHoldAnswer}
@@ -844,6 +879,9 @@ replies:
     querySalesAnswer: {$ref: answers.yaml#/querySalesAnswer}
     queryRevenueAnswer: {$ref: answers.yaml#/queryRevenueAnswer}
     tariffSetAnswer: {$ref: answers.yaml#/tariffSetAnswer}
+    publisherSetAnswer: {$ref: answers.yaml#/publisherSetAnswer}
+    queryPublishersAnswer: {$ref: answers.yaml#/queryPublishersAnswer}
+    queryHoldersAnswer: {$ref: answers.yaml#/queryHoldersAnswer}
     queryTariffAnswer: {$ref: answers.yaml#/queryTariffAnswer}
     queryTariffRevisionAnswer: {$ref: answers.yaml#/queryTariffRevisionAnswer}
     queryTariffPreviewAnswer: {$ref: answers.yaml#/queryTariffPreviewAnswer}

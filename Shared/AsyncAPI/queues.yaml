@@ -100,12 +100,12 @@ bookingIntakeRecordsQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [booking.record]
+      routingKeys: [booking.record, booking.record.*]
   messages:
     bookingRecord: {$ref: requests.yaml#/bookingRecord}
 bookingIntakeChangesQueue:
   address: booking-intake.changes
-  description: Changes to destinations, flights and the tariff.
+  description: Changes to destinations, flights, the tariff and publishers' terms.
   bindings:
     amqp:
       is: queue
@@ -117,11 +117,13 @@ bookingIntakeChangesQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [destination.set, flight.schedule, tariff.set]
+      routingKeys: [destination.set, flight.schedule, flight.reschedule, tariff.set, publisher.set]
   messages:
     destinationSet: {$ref: requests.yaml#/destinationSet}
     flightSchedule: {$ref: requests.yaml#/flightSchedule}
+    flightReschedule: {$ref: requests.yaml#/flightReschedule}
     tariffSet: {$ref: requests.yaml#/tariffSet}
+    publisherSet: {$ref: requests.yaml#/publisherSet}
 bookingIntakeQueriesQueue:
   address: booking-intake.queries
   description: Queries that the database answers. Messages expire after 30 s.
@@ -190,7 +192,7 @@ bookingIntakeAftersalesQueriesQueue:
     bindings:
     - exchange: bookings
       routingKeys: [query.booking.*, query.alike, query.alike.*, query.passengers, query.changes, query.comments, query.opinions,
-        query.trip, query.trip.*, query.tariff_revision]
+        query.trip, query.trip.*, query.publishers, query.holders, query.tariff_revision]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryAlike: {$ref: requests.yaml#/queryAlike}
@@ -199,6 +201,8 @@ bookingIntakeAftersalesQueriesQueue:
     queryComments: {$ref: requests.yaml#/queryComments}
     queryOpinions: {$ref: requests.yaml#/queryOpinions}
     queryTrip: {$ref: requests.yaml#/queryTrip}
+    queryPublishers: {$ref: requests.yaml#/queryPublishers}
+    queryHolders: {$ref: requests.yaml#/queryHolders}
     queryTariffRevision: {$ref: requests.yaml#/queryTariffRevision}
 bookingIntakeSearchesQueue:
   address: booking-intake.searches

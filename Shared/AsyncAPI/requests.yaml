@@ -98,6 +98,17 @@ flightSchedule:
   bindings:
     amqp: {messageType: flight.schedule, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+flightReschedule:
+  name: flight.reschedule
+  title: New flight times
+  summary: Change the times of a flight, as for a delay.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/flight.reschedule.json}
+  bindings:
+    amqp: {messageType: flight.reschedule, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 flightCancel:
   name: flight.cancel
   title: Flight cancellation
@@ -454,6 +465,41 @@ tariffSet:
   bindings:
     amqp: {messageType: tariff.set, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+publisherSet:
+  name: publisher.set
+  title: Publisher's terms
+  summary: Set whether a publisher has the promotion, and how much it may hold.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/publisher.set.json}
+  bindings:
+    amqp: {messageType: publisher.set, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+queryPublishers:
+  name: query.publishers
+  title: Publisher list query
+  summary: List the publishers' terms and held seats.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.publishers.json}
+  bindings:
+    amqp: {messageType: query.publishers, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+queryHolders:
+  name: query.holders
+  title: Holder list query
+  summary: List who holds seats on a flight.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.holders.json}
+  bindings:
+    amqp: {messageType: query.holders, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
 queryTariff:
   name: query.tariff
   title: Tariff query

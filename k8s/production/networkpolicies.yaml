@@ -3,6 +3,38 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: doctor
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: caramelo
+      app.kubernetes.io/instance: caramelo
+      app.kubernetes.io/component: doctor
+  policyTypes:
+    - Ingress
+    - Egress
+  ingress: []
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - ports:
+        - port: 15672
+        - port: 15671
+        - port: 443
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:

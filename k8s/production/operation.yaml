@@ -361,6 +361,142 @@ metadata:
 data:
   tls: enable
 ---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: doctor
+spec:
+  schedule: '*/5 * * * *'
+  concurrencyPolicy: Forbid
+  successfulJobsHistoryLimit: 1
+  failedJobsHistoryLimit: 1
+  jobTemplate:
+    metadata:
+      labels:
+        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/part-of: caramelo
+        app.kubernetes.io/name: caramelo
+        app.kubernetes.io/instance: caramelo
+        app.kubernetes.io/component: doctor
+    spec:
+      backoffLimit: 0
+      activeDeadlineSeconds: 240
+      ttlSecondsAfterFinished: 86400
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/version: 2.0.0
+            app.kubernetes.io/part-of: caramelo
+            app.kubernetes.io/name: caramelo
+            app.kubernetes.io/instance: caramelo
+            app.kubernetes.io/component: doctor
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 10001
+            runAsGroup: 10001
+            fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
+            seccompProfile:
+              type: RuntimeDefault
+          containers:
+            - name: doctor
+              image: registry.example.com/caramelo:2.0.0
+              imagePullPolicy: IfNotPresent
+              command:
+                - sh
+                - -ec
+                - |-
+                  case $ADMIN_URL in *://*/*) ADMIN_URL=${ADMIN_URL%/*};; esac
+                  for delay in 0 2 4 8 8 8; do
+                      sleep $delay
+                      dead-letter doctor && exit || status=$?
+                      [ $status = 4 ] || break
+                  done
+                  exit $status
+              env:
+                - name: AMQP_URL
+                  valueFrom:
+                    secretKeyRef:
+                      name: caramelo-rabbitmq
+                      key: dead-letter
+                - name: ADMIN_URL
+                  valueFrom:
+                    secretKeyRef:
+                      name: caramelo-rabbitmq
+                      key: management
+                - name: AMQP_TOPOLOGY
+                  value: check
+                - name: TLS_CA_FILE
+                  value: /etc/caramelo/ca.crt
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 256Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop:
+                    - ALL
+              volumeMounts:
+                - name: ca
+                  mountPath: /etc/caramelo
+                  readOnly: true
+          volumes:
+            - name: ca
+              secret:
+                secretName: caramelo-ca
+                items:
+                  - key: ca.crt
+                    path: ca.crt
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/component: doctor
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/version: 2.0.0
+spec:
+  groups:
+    - name: caramelo.doctor
+      rules:
+        - alert: CarameloDoctorFails
+          expr: max by (namespace, cronjob) (kube_cronjob_status_last_schedule_time{namespace="caramelo", cronjob="caramelo-doctor"}) unless on (namespace, cronjob) kube_cronjob_status_last_successful_time{namespace="caramelo", cronjob="caramelo-doctor"} >= kube_cronjob_status_last_schedule_time{namespace="caramelo", cronjob="caramelo-doctor"}
+          for: 9m
+          labels:
+            severity: critical
+          annotations:
+            summary: The scheduled check of the broker fails
+            description: Messages may be lost or stuck. The log of the failed Job names the problem and the repair.
+            runbook_url: helm/README.md#caramelodoctorfails
+        - alert: CarameloDoctorUnmonitored
+          expr: absent(kube_cronjob_info{namespace="caramelo", cronjob="caramelo-doctor"})
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: Prometheus has no metrics about the scheduled check of the broker
+            description: Without kube-state-metrics, a failed check raises no alert.
+            runbook_url: helm/README.md#caramelodoctorunmonitored
+---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -590,7 +726,7 @@ spec:
             severity: warning
           annotations:
             summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
-            description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+            description: The publisher reads too slowly or not at all. At 64 MiB, the queue refuses events, which are then kept for a week.
             runbook_url: helm/README.md#caramelooutcomequeuefills
         - record: caramelo:unread_outcomes
           expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})

@@ -1,7 +1,7 @@
 import CarameloContract
 
 /// The broker definitions that this release requires, read from the embedded `shipped.json`. `./dev generate` writes
-/// that file from the same source as the chart's `definitions.json` and `helm/publishers`.
+/// that file from the same source as the chart's `definitions.json` and `permissions.json`, and `helm/publishers`.
 package enum ShippedDefinitions {
     /// The users of the services, and `upstream`, `operator`, `monitor` and `chaos`, under their default names.
     package static let users = objects(in: "users").map(BrokerResource.init)
@@ -21,7 +21,7 @@ package enum ShippedDefinitions {
 
     /// Whether each pattern of a permission is a pattern that some release has shipped. If not, an operator has edited
     /// the permission.
-    /// - Parameter role: one of ``users``; `nil` if the permission belongs to a publisher.
+    /// - Parameter role: one of ``users``, or a clerk's role; `nil` if the permission belongs to a publisher.
     package static func isUnedited(_ permission: BrokerResource, role: String?) -> Bool {
         let name = role == nil ? permission.text("user") : "@"
         let lines = Set(Embedded.permissions_tsv.split(separator: "\n").map { $0.replacing("@", with: name) })
@@ -31,15 +31,26 @@ package enum ShippedDefinitions {
         }
     }
 
-    /// A publisher's policy, queue, binding and permissions.
+    /// A publisher's policy, exchanges, queues, bindings and permissions. Its own queue is the first, and the objects
+    /// without its name are shared by all publishers.
     /// - Parameter name: a valid publisher name, which needs no escaping in JSON or in a regular expression.
     package static func publisher(_ name: String, isPaused: Bool) -> [Definition] {
         let sections: [(Definition.Kind, String)] = [
-            (.policy, "publisher_policies"), (.queue, "publisher_queues"), (.binding, "publisher_bindings"),
-            (.topicPermission, "publisher_topics"),
+            (.policy, "publisher_policies"), (.exchange, "publisher_exchanges"), (.queue, "publisher_queues"),
+            (.binding, "publisher_bindings"), (.topicPermission, "publisher_topics"),
             (.permission, isPaused ? "publisher_paused" : "publisher_permissions"),
         ]
         return sections.flatMap { kind, section in objects(in: section, for: name).map { Definition(kind, $0) } }
+    }
+
+    /// The permissions of a user that `bookings clerk` manages.
+    /// - Parameter role: `clerk` or `accountant`.
+    package static func clerk(_ name: String, role: Route.Sender) -> [Definition] {
+        let sections: [(Definition.Kind, String)] = [
+            (.topicPermission, "clerk_topics"), (.permission, "clerk_permissions"),
+        ]
+        return sections.flatMap { kind, section in objects(in: section).map { Definition(kind, $0) } }
+            .filter { $0.user == role.rawValue }.map { $0.setting("user", to: name) }
     }
 
     /// The policy that records the name of a removed publisher. It matches no queue, which distinguishes it from the

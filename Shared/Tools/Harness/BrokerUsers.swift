@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 import Foundation
 
-/// Adapts the users and the topology of helm/caramelo/files/definitions.json to a test's vhost.
+/// Adapts the chart's definitions.json and permissions.json to a test's vhost, and adds the users.
 struct BrokerUsers: Sendable {
     let all: [String]
     private let vhost: String
@@ -35,7 +35,14 @@ struct BrokerUsers: Sendable {
     }
 
     private static func read() throws -> [String: [[String: Any]]] {
-        let file = projectFile("helm/caramelo/files/definitions.json")
+        var sections = try read("definitions.json").merging(read("permissions.json")) { $1 }
+        let names = sections["permissions"]?.compactMap { $0["user"] as? String } ?? []
+        sections["users"] = names.map { ["name": $0, "tags": $0 == "monitor" ? "monitoring" : ""] }
+        return sections
+    }
+
+    private static func read(_ name: String) throws -> [String: [[String: Any]]] {
+        let file = projectFile("helm/caramelo/files/\(name)")
         let all = try JSONSerialization.jsonObject(with: Data(contentsOf: file))
         guard let all = all as? [String: [[String: Any]]] else { throw TestFailure("\(file) has another form") }
         return all

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pika
 
+from definitions import definitions
 from harness import DEFAULT_SERVICES, ROOT, Installation, Servers, Service, eventually, psql, run
 
 PASSWORD = "only-for-this-test"
@@ -38,9 +39,9 @@ class Deployment(Installation):
             self.deploy(name)
 
     def import_definitions(self) -> None:
-        definitions = json.loads((ROOT / "helm/caramelo/files/definitions.json").read_text())
-        definitions["users"] = [{"name": user["name"], "password": PASSWORD, "tags": user["tags"]} for user in definitions["users"]]
-        self.servers.api("POST", "definitions", **definitions)
+        shipped = definitions()
+        shipped["users"] = [user | {"password": PASSWORD} for user in shipped["users"]]
+        self.servers.api("POST", "definitions", **shipped)
 
     def sql(self, script: str) -> None:
         psql(self.env["DATABASE_URL"], script)

@@ -9,12 +9,13 @@ from urllib.parse import quote
 
 import pika
 
+from definitions import definitions
 from harness import HANG, ROOT, Servers, output_of, run
 
 # This name needs escaping in URLs, in JSON and in the templates.
 VHOST = 'aerolínea/"a" @&'
 PASSWORD = 'contraseña "@/'
-SHIPPED = json.loads((ROOT / "helm/caramelo/files/definitions.json").read_text(encoding="utf-8"))
+SHIPPED = definitions()
 # The user for each role. Another application has the user `stats`.
 USERS = {user["name"]: user["name"] for user in SHIPPED["users"]} | {"stats": "our-stats"}
 SETUP = ("broker", "setup")

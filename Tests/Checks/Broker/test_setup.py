@@ -4,11 +4,10 @@ import json
 
 import pytest
 
-from harness import ROOT, output_of
+from Chart import history
+from harness import ROOT
 
 from .broker import SETUP, SHIPPED, USERS, VHOST
-
-RELEASES = dict(line.split() for line in (ROOT / "Tests/Checks/Releases/releases.txt").read_text().splitlines())
 
 
 def test_creates_the_shipped_definitions(rabbitmq):
@@ -41,15 +40,30 @@ def test_repairs_its_objects_and_keeps_other_objects_and_passwords(broker):
 
 
 def test_sets_the_password_of_a_user_imported_without_one(broker):
-    broker.api("POST", "definitions", users=[user for user in SHIPPED["users"] if user["name"] == "pricing"])
+    broker.api("POST", "definitions", users=[{"name": "pricing", "password_hash": "", "tags": []}])
     broker.bookings(*SETUP, **broker.logins)
     assert broker.logs_in("pricing")
 
 
-@pytest.mark.parametrize("release", RELEASES)
+def test_shipped_files_can_be_imported_over_an_installation(broker):
+    def load(name):
+        sections = json.loads((ROOT / "helm/caramelo/files" / name).read_bytes())
+        broker.api("POST", "definitions", **{section: [item | {"vhost": VHOST} for item in items if item.get("user") != "stats"]
+                                             for section, items in sections.items()})
+
+    before = broker.snapshot()
+    load("permissions.json")
+    assert broker.snapshot() == before
+    # Most installations lack some of the users.
+    broker.api("DELETE", "users", "chaos")
+    load("definitions.json")
+    assert [user for user in USERS.values() if not broker.logs_in(user)] == ["chaos"]
+
+
+@pytest.mark.parametrize("release", history.RELEASES)
 def test_updates_the_permissions_of_a_release_without_logins(broker, release):
     before = broker.snapshot()
-    released = json.loads(output_of("git", "-C", ROOT, "show", f"{RELEASES[release]}:helm/caramelo/files/definitions.json"))
+    released = history.broker_definitions(release)
     for section in ("permissions", "topic_permissions"):
         broker.api("POST", "definitions", **{section: [item | {"vhost": VHOST} for item in released[section] if item["user"] != "stats"]})
     broker.bookings(*SETUP)

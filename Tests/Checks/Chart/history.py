@@ -1,5 +1,7 @@
 """Reads the files of earlier releases from Git. A test that does so is skipped in a shallow clone."""
 
+import json
+
 import pytest
 
 from harness import ROOT, output_of, require, run
@@ -14,6 +16,12 @@ def read(version: str, path: str) -> str:
 
 def paths(version: str, folder: str) -> list[str]:
     return output_of("git", "ls-tree", "-r", "--name-only", _commit(version), folder, cwd=ROOT).splitlines()
+
+
+def broker_definitions(version: str) -> dict:
+    """The sections of definitions.json and permissions.json. Up to 2.0, the first file had all of them."""
+    files = [path for path in paths(version, "helm/caramelo/files") if path.endswith(("/definitions.json", "/permissions.json"))]
+    return {name: items for path in files for name, items in json.loads(read(version, path)).items()}
 
 
 def _commit(version: str) -> str:

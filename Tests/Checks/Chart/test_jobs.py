@@ -29,7 +29,7 @@ def test_access_is_given_only_where_needed(objects, text, expected):
 
 
 def test_page_names_every_user_that_an_installation_needs():
-    users = {user["name"] for user in json.loads(read(definitions.FILE))["users"]}
+    users = {user["name"] for user in definitions.definitions()["users"]}
     assert set(re.search(r"for user in (.*);", read(PRODUCTION_PAGE))[1].split()) == users - {"monitor", "upstream"}
 
 

@@ -51,7 +51,7 @@ def test_new_query_and_service(sources):
 
     assert "receiveQuerySecrets:" in (contract / "asyncapi.yaml").read_text()
     assert "schemas/query.secrets.answer.json" in (contract / "answers.yaml").read_text()
-    definitions = json.loads((chart / "definitions.json").read_bytes())
+    definitions = json.loads((chart / "definitions.json").read_bytes()) | json.loads((chart / "permissions.json").read_bytes())
     assert [permission["user"] for permission in definitions["topic_permissions"]
             if permission["exchange"] == "bookings" and re.search(permission["write"], "query.secrets")] == ["operator", "chaos"]
     assert ("stats.queries", "query.secrets") in [(row["destination"], row["routing_key"]) for row in definitions["bindings"]]

@@ -4,7 +4,8 @@ control() { kubectl -n "$own_namespace" exec broker-1 -- rabbitmqctl --timeout "
 
 # start_own_servers NODES_OF_RABBITMQ
 start_own_servers() {
-    jq '.users[] |= {name, tags, password: "secret"}' helm/caramelo/files/definitions.json >"$scratch/definitions.json"
+    jq --slurp 'add | .users = [.permissions[] | {name: .user, tags: [select(.user == "monitor") | "monitoring"], password: "secret"}]' \
+        helm/caramelo/files/{definitions,permissions}.json >"$scratch/definitions.json"
     in_cluster create secret generic servers --from-file="$scratch"/{tls.key,ca.crt,definitions.json}
     sed "s/NODE/${own:+kube-1}/" "$here/servers.yaml" | in_cluster apply -f -
     start_brokers "$1"

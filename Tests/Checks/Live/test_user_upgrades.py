@@ -8,7 +8,7 @@ import pytest
 from Chart import history
 from harness import HANG, run
 
-from .users import PASSWORD, PUBLISHERS_SCRIPT, connect, logs_in, may, publishing
+from .users import PUBLISHERS_SCRIPT, connect, logs_in, may, publishing
 
 OLD_KEYS = {"booking.request", "booking.group", "booking.cancel", "booking.group_cancel", "query.booking"}
 NAMED = OLD_KEYS | {"booking.change", "booking.comment", "query.history", "seats.hold", "seats.release"}
@@ -64,10 +64,3 @@ def test_publisher_of_0_2_moves_to_the_keys_with_its_name(broker):
 def test_wrong_usage_prints_no_definitions(arguments):
     done = run(PUBLISHERS_SCRIPT, *arguments.split())
     assert done.returncode == 64 and '"permissions"' not in done.stdout
-
-
-def test_unmodified_definitions_remove_the_passwords_as_the_manual_warns(broker):
-    login = broker.login("operator")
-    assert logs_in(broker.url, login, PASSWORD)
-    broker.import_definitions(broker.local_definitions())
-    assert not logs_in(broker.url, login, PASSWORD) and not logs_in(broker.url, login, "")

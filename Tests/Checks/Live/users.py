@@ -1,7 +1,6 @@
 """Logs in to the broker as different users, and finds out what they may do."""
 
 import contextlib
-import json
 import secrets
 from collections.abc import Callable
 
@@ -67,7 +66,7 @@ class Broker(contextlib.ExitStack):
 
     def local_definitions(self) -> dict:
         """The shipped definitions, for this virtual host and its users."""
-        local = json.loads(definitions.FILE.read_text(encoding="utf-8"))
+        local = definitions.definitions()
         for kind, items in local.items():
             for item in items:
                 if "vhost" in item:

@@ -50,12 +50,12 @@ spec:
 {{- define "caramelo.setupEnv" -}}
 {{- $installed := include "caramelo.services" . | fromYaml }}
 {{- include "caramelo.secretEnv" (list "BROKER_ADMIN_URL" .Values.brokerSetup.adminSecret "url") }}
-{{- range (.Files.Get "files/definitions.json" | fromJson).users }}
-- name: AMQP_URL_{{ .name | upper | replace "-" "_" }}
+{{- range (.Files.Get "files/permissions.json" | fromJson).permissions }}
+- name: AMQP_URL_{{ .user | upper | replace "-" "_" }}
   valueFrom:
     secretKeyRef:
       name: {{ $.Values.rabbitmq.urlSecret }}
-      key: {{ eq .name "monitor" | ternary "management" .name }}
-      optional: {{ not (hasKey $installed .name) }}
+      key: {{ eq .user "monitor" | ternary "management" .user }}
+      optional: {{ not (hasKey $installed .user) }}
 {{- end }}
 {{- end }}

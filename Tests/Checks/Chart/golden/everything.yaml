@@ -1476,7 +1476,7 @@ spec:
             severity: warning
           annotations:
             summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
-            description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+            description: The publisher reads too slowly or not at all. At 64 MiB, the queue refuses events, which are then kept for a week.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelooutcomequeuefills
         - record: caramelo:unread_outcomes
           expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})
