@@ -42,6 +42,6 @@ struct Bookings: AsyncParsableCommand {
             QuoteCommand.self, Destinations.self, Flights.self, TariffCommand.self, Customer.self, Change.self,
             Changes.self, Comment.self, Comments.self, Forget.self, ReportCommand.self, ForecastCommand.self,
             AdviceCommand.self, Ask.self, Watch.self, SalesCommand.self, Import.self, Health.self, BrokerCommand.self,
-            PublisherCommand.self,
+            PublisherCommand.self, ClerkCommand.self,
         ])
 }

@@ -1,4 +1,4 @@
-"""Each user of helm/caramelo/files/definitions.json has exactly the permissions that it needs, on a real broker."""
+"""Each user of helm/caramelo/files/permissions.json has exactly the permissions that it needs, on a real broker."""
 
 import json
 import os
@@ -17,8 +17,10 @@ PUBLISHER = "shop-7"
 # The senders of each key. Chart/test_keys.py compares these grants with each release, so it detects a wrong change of the table.
 SENDERS = {f"{route.key}.{PUBLISHER}" if route.is_named else route.key: route.senders for route in ROUTES}
 KEYS = sorted({*SENDERS, *UNKNOWN_KEYS, f"query.quote.{PUBLISHER}", f"query.find.{PUBLISHER}", "query.health.unknown"})
+# The roles of `bookings clerk add`, with its options.
+CLERKS = {"clerk": [], "accountant": ["--read-only"]}
 # The users besides the services, with the routing keys that they may publish to `bookings`. They may read no queue.
-PEOPLE = {user: {key for key in SENDERS if user in SENDERS[key]} for user in ("upstream", "operator", "monitor")}
+PEOPLE = {user: {key for key in SENDERS if user in SENDERS[key]} for user in ("upstream", "operator", "monitor", *CLERKS)}
 QUEUES, EXCHANGES = ({item["name"] for item in json.loads(FILE.read_bytes())[kind]} for kind in ("queues", "exchanges"))
 CONSUMED = topology()[4]
 
@@ -62,8 +64,16 @@ def user(request):
     return request.param
 
 
+@pytest.fixture(scope="module")
+def clerks(broker, servers, binaries):
+    for role, options in CLERKS.items():
+        output_of(binaries / "bookings", "clerk", "add", broker.login(role), *options, "--vhost", broker.vhost,
+                  "--url", servers.env["ADMIN_URL"].replace("//", "//guest:guest@"))
+        servers.api("PUT", "users", broker.login(role), password=PASSWORD, tags="")
+
+
 @pytest.fixture
-def connection(broker, user):
+def connection(broker, clerks, user):
     with broker.connect(user) as connection:
         yield connection
 
@@ -102,7 +112,7 @@ def test_changes_of_the_topology(connection, user):
 
 
 def test_reply_queues(connection, user):
-    is_allowed = user in ("upstream", "operator")
+    is_allowed = user in ("upstream", "operator", *CLERKS)
     assert may(connection, lambda channel: channel.basic_get(own_queue(channel))) == is_allowed
     assert_named_reply_queue(connection, is_allowed)
 

@@ -27,6 +27,16 @@ extension TestSystem {
         return (result.status == 0, result.output)
     }
 
+    /// Creates a broker user with `bookings clerk add`.
+    /// - Returns: the user's name, and a broker URL with the user's credentials.
+    func addClerk(_ kind: String, _ options: String = "") async throws -> (name: String, url: String) {
+        let user = "\(kind)-\(name)"
+        let created = try await command(
+            "clerk add \(user) \(options) --url", adminURL.replacing("//", with: "//guest:guest@"))
+        let password = try #require(created.firstMatch(of: /: (\w+)\n/)?.1)
+        return (user, amqpURL.replacing("//guest:guest@", with: "//\(user):\(password)@"))
+    }
+
     /// Creates a broker user for a publisher with `helm/publishers`.
     /// - Returns: the user's name, and a broker URL with the user's credentials.
     func addPublisher(_ kind: String) async throws -> (name: String, url: String) {

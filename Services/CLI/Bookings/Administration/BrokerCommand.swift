@@ -15,9 +15,9 @@ struct BrokerCommand: ParsableCommand {
             abstract: "Create or update the exchanges, queues, bindings, policies and users.",
             discussion: """
                 Run this command before an installation and before each upgrade. The command also updates the \
-                publishers' permissions, and names each publisher that loses routing keys. It keeps existing \
-                passwords, and does not resume paused publishers. Permissions that were removed or edited are reset \
-                only for users whose variable is set.
+                permissions of all publishers and clerks, and names each publisher that loses routing keys. It keeps \
+                existing passwords, and does not resume paused publishers. Permissions that were removed or edited \
+                are reset only for users whose variable is set.
 
                 Run it again after an upgrade from 1.4. When only services of 2.0 are running, the command moves \
                 the bindings of booking.cancel, booking.group_cancel and booking.resend. It deletes nothing else.

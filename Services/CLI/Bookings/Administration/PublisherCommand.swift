@@ -3,9 +3,9 @@ import ArgumentParser
 /// The subcommand `bookings publisher`.
 struct PublisherCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "publisher", abstract: "Manage the broker users of shops and other publishers.",
+        commandName: "publisher", abstract: "Manage the broker users and terms of shops and other publishers.",
         discussion: AdminOptions.help,
-        subcommands: [Add.self, List.self, Pause.self, Resume.self, Rotate.self, Remove.self])
+        subcommands: [Add.self, List.self, SetTerms.self, Pause.self, Resume.self, Rotate.self, Remove.self])
 
     struct Pause: ParsableCommand {
         static let configuration = CommandConfiguration(
@@ -56,9 +56,7 @@ struct PublisherCommand: ParsableCommand {
         func run() throws {
             try admin.withPublishers { registry in
                 let account = try registry.account(name)
-                let password = try registry.setNewPassword(of: name)
-                admin.print("\(name): \(password)", orJSON: ["name": name, "password": password])
-                if !keepConnections { try registry.disconnect(account) }
+                try admin.rotatePassword(of: account.name, in: registry, keepingConnections: keepConnections)
             }
         }
     }
@@ -80,9 +78,7 @@ struct PublisherCommand: ParsableCommand {
         func run() throws {
             try admin.withPublishers { registry in
                 try registry.remove(name, discardingOutcomes: discardOutcomes)
-                let note =
-                    registry.inventory.usersElsewhere.contains(name) ? " The user remains in other virtual hosts." : ""
-                admin.print("\(name) was removed.\(note)", orJSON: ["name": name, "status": "removed"])
+                admin.printRemoval(of: name, from: registry)
             }
         }
     }

@@ -27,7 +27,10 @@ struct SetupPlan {
     init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?, move: BindingMove) {
         self.inventory = inventory
         let publishers = inventory.publishers
-        let objects = (move.definitions + publishers.flatMap(\.definitions)).filter(\.user.isEmpty)
+        // Publishers share some objects.
+        var titles: Set<String> = []
+        let objects = (move.definitions + publishers.flatMap(\.definitions))
+            .filter { $0.user.isEmpty && titles.insert($0.title).inserted }
             .map { inventory.adapted($0, priority: priority) }
         // A publisher's queue keeps its limits, because they can't be changed.
         let outcomeQueues = publishers.map(\.queue)
@@ -45,6 +48,7 @@ struct SetupPlan {
                     "\(publisher.name) may still send \(publisher.oldKeys.joined(separator: ", ")) without its name")
             }
         }
+        planClerks(logins: logins)
     }
 
     func steps(in vhost: String) -> [Step] {
@@ -101,6 +105,20 @@ struct SetupPlan {
         }
     }
 
+    private mutating func planClerks(logins: [ServiceLogin]) {
+        for clerk in inventory.clerks {
+            update(clerk.definitions, role: clerk.role.rawValue, reset: "remove the clerk, and add it again")
+        }
+        // Updating such a user unasked would give a clerk of 2.0 every new permission of an operator.
+        let planned = ShippedDefinitions.users.map(\.name) + logins.map(\.user)
+        for name in inventory.users.keys.sorted() where !planned.contains(name) && inventory.isOutdatedOperator(name) {
+            warnings.append(
+                "\(name) has an operator's permissions of an earlier release; for a clerk, run "
+                    + "`bookings clerk add \(name.shellWord)`, and for an operator, repeat the setup with this login "
+                    + "in AMQP_URL_OPERATOR")
+        }
+    }
+
     /// Brings the permissions of an earlier version up to date, but never restores access that an operator has removed.
     /// - Parameter reset: the advice that tells the operator how to reset edited permissions.
     private mutating func update(_ permissions: [Definition], role: String?, reset: String) {
@@ -124,12 +142,14 @@ struct SetupPlan {
         let missingTags = tags.filter { !user.texts("tags").contains($0) }
         let passwordMatches = user.hasPassword(login.password)
         let needsTags = passwordMatches == true && !missingTags.isEmpty
-        // An import of the unmodified definitions.json leaves the users without passwords.
+        // An import of the definitions.json of 2.0 or earlier has left the users without passwords.
         let needsPassword = isOurs && user.json["password_hash"]?.string == ""
         if user.isAdministrator {
             conflicts.append("\(subject) is an administrator; choose another name")
         } else if inventory.publisher(login.user) != nil {
             conflicts.append("\(subject) is a publisher; choose another name")
+        } else if inventory.clerk(login.user) != nil {
+            conflicts.append("\(subject) is a clerk, whose permissions are updated without this variable; unset it")
         } else if needsPassword || needsTags {
             users.append((login, user.texts("tags") + missingTags))
         } else if passwordMatches == false, !isOurs {
