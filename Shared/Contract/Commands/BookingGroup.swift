@@ -75,8 +75,8 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
         public let reason: BookingOutcome.Reason?
         /// The actual total price in minor units, which is not the agreed price; nil unless the reason is `price_changed`.
         public package(set) var currentTotal: Int?
-        /// The invalid fields of the request; nil unless the reason is `invalid_request`. If the problems of all
-        /// requests do not fit into a message, the last lines have none; fetch those with a ``BookingQuery``.
+        /// The invalid fields of the request, as in ``BookingOutcome/problems``. If the problems of all requests do not
+        /// fit into a message, the last lines have none; fetch those with a ``BookingQuery``.
         public package(set) var problems: [Problem]?
 
         /// Creates a line without a booking number and without problems.

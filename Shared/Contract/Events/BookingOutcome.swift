@@ -21,7 +21,8 @@ public struct BookingOutcome: Event {
     public private(set) var status: Status
     /// Why the request was rejected, or why the booking was cancelled without a request to cancel it; otherwise nil.
     public var reason: Reason?
-    /// The invalid fields of the request; nil unless the reason is `invalid_request`.
+    /// The invalid fields of the request; nil unless the reason is `invalid_request`, or `no_promotion` because of the
+    /// publisher's terms.
     public var problems: [Problem]?
     /// The passenger's name; nil if the field was invalid or has been erased.
     public var passengerName: String?
