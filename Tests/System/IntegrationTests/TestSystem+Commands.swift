@@ -6,7 +6,7 @@ extension TestSystem {
     /// Runs `bookings` with the space-separated arguments in `line`, followed by `arguments`, and requires the given
     /// exit status.
     /// - Parameter url: a broker URL that replaces the default login.
-    /// - Returns: the standard output, followed by the standard error.
+    /// - Returns: the standard output, followed by the standard error without the notice of a slow connection.
     @discardableResult
     func command(
         _ line: String, _ arguments: String..., as url: String? = nil, status: Int32 = 0,
@@ -17,7 +17,7 @@ extension TestSystem {
             environment: environment.merging(url.map { ["AMQP_URL": $0] } ?? [:]) { $1 })
         try #require(
             result.status == status, "\(line): \(result.output)\(result.errors)", sourceLocation: sourceLocation)
-        return result.output + result.errors
+        return result.output + result.errors.replacing("Waiting for the broker.\n", with: "")
     }
 
     /// Runs `bookings health --json`.
