@@ -4,11 +4,11 @@
 #   docker compose up --wait --scale pricing=3
 #   docker compose run --rm chaos                            # verifies the guarantees while you kill services
 #   docker compose --profile assistant up --wait             # answers questions: docker compose run --rm bookings ask "…"
-#   HTTP_ADMIN_TOKEN='16 characters or more' docker compose up --wait   # with the pages: http://127.0.0.1:8084 and :8086
+#   STATS_TOKEN='16 characters or more' docker compose up --wait   # with the statistics page: http://127.0.0.1:8084
 #   docker compose --profile observability up --wait         # Grafana at http://127.0.0.1:3000, Prometheus at :9090
 #   OTEL_EXPORTER_OTLP_ENDPOINT=http://jaeger:4318 docker compose --profile observability up --wait   # traces: http://127.0.0.1:16686
 #   SMTP_URL='smtp://mail:1025?starttls=never' MAIL_FROM=trial@example.com docker compose --profile mail up --wait   # mails: http://127.0.0.1:8025
-# For a real installation, follow docs/operating/compose.md, which generates the broker's password.
+# For a real installation, follow docs/operating/compose.md, which generates the passwords and tokens.
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
 # By default, Docker never rotates logs, which share their disk with the servers' data.
@@ -76,22 +76,32 @@ services:
       timeout: 60s # the command starts Erlang, which takes many seconds on a busy machine
       start_period: 5m
       retries: 20
-  # PostgreSQL and Redis have no password, so they publish no port.
+  # PostgreSQL and Redis publish no port, but on Linux every user of the host can reach a container's address.
   postgres:
     image: ${POSTGRES_IMAGE:-postgres:18}
     entrypoint: [sh, /check-volume.sh, postgresql, /var/lib/postgresql/data, POSTGRES_IMAGE, docker-entrypoint.sh]
-    command: [postgres]
+    command: [postgres, -c, hba_file=/etc/pg_hba.conf]
+    configs: [{source: postgres, target: /etc/pg_hba.conf}]
     restart: unless-stopped
     logging: *logging
     environment:
       POSTGRES_DB: bookings
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
+      # Lets the image create a database without a password. The server follows hba_file instead.
       POSTGRES_HOST_AUTH_METHOD: trust
       # The images of PostgreSQL 18 and later expect the volume elsewhere unless this is set.
       PGDATA: /var/lib/postgresql/data
     volumes: ["postgres:/var/lib/postgresql/data", *check-volume]
     healthcheck:
-      # By TCP, because during the first setup PostgreSQL already answers at its socket.
-      test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "bookings"]
+      # By TCP, because during the first setup PostgreSQL already answers at its socket. The image sets the password
+      # only in a new volume, so the first check of each container sets it, and verifies that it is required.
+      test: |
+        set -e
+        pg_isready -h 127.0.0.1 -U postgres -d bookings
+        if [ -z "$$POSTGRES_PASSWORD" ] || [ -e /tmp/has-password ]; then exit; fi
+        echo "ALTER ROLE postgres PASSWORD '$$POSTGRES_PASSWORD'" | psql -Xq -v ON_ERROR_STOP=1 -U postgres
+        if psql -Xw -h 127.0.0.1 -U postgres -c ''; then echo "The server's command lacks hba_file." && exit 1; fi
+        touch /tmp/has-password
       interval: 2s
       timeout: 5s
       start_period: 5m
@@ -99,12 +109,15 @@ services:
   redis:
     image: ${REDIS_IMAGE:-redis:8}
     entrypoint: [sh, /check-volume.sh, redis, /data, REDIS_IMAGE, docker-entrypoint.sh]
-    command: ["redis-server", "--appendonly", "yes", "--appendfsync", "always", "--maxmemory-policy", "noeviction"]
+    command: [redis-server, /etc/redis.conf, --appendonly, "yes", --appendfsync, always, --maxmemory-policy, noeviction]
+    configs: [{source: redis, target: /etc/redis.conf}]
+    # For redis-cli, which would also send an empty password. A name without `=` leaves the variable unset.
+    environment: ["REDISCLI_AUTH${REDIS_PASSWORD:+=$REDIS_PASSWORD}"]
     restart: unless-stopped
     logging: *logging
     volumes: ["redis:/data", *check-volume]
     healthcheck:
-      test: ["CMD", "redis-cli", "ping"]
+      test: ["CMD", "redis-cli", "-e", "ping"]
       interval: 2s
       timeout: 5s
       start_period: 5m
@@ -115,7 +128,7 @@ services:
     command: ["booking-intake"]
     environment:
       <<: *environment
-      DATABASE_URL: postgres://postgres@postgres:5432/bookings
+      DATABASE_URL: postgres://postgres${POSTGRES_PASSWORD:+:$POSTGRES_PASSWORD}@postgres:5432/bookings
       SAMPLE_DESTINATIONS: ${SAMPLE_DESTINATIONS:-}
       LOYALTY_POINT_AMOUNT: ${LOYALTY_POINT_AMOUNT:-}
       REQUIRE_FLIGHT: ${REQUIRE_FLIGHT:-}
@@ -139,8 +152,8 @@ services:
     command: ["stats"]
     environment:
       <<: *environment
-      REDIS_URL: redis://redis:6379/0
-      HTTP_ADMIN_TOKEN: ${HTTP_ADMIN_TOKEN:-}
+      REDIS_URL: redis://${REDIS_PASSWORD:+:$REDIS_PASSWORD@}redis:6379/0
+      HTTP_ADMIN_TOKEN: ${STATS_TOKEN:-${HTTP_ADMIN_TOKEN:-}}
       LETTERS_PAGE_URL: http://127.0.0.1:${PAGE_PORT:-8086}/
     ports: ["127.0.0.1:${FIGURES_PORT:-8084}:8080"]
     depends_on: {rabbitmq: {condition: service_healthy}, redis: {condition: service_healthy}}
@@ -167,7 +180,7 @@ services:
     command: ["dead-letter"]
     environment:
       <<: *environment
-      HTTP_ADMIN_TOKEN: ${HTTP_ADMIN_TOKEN:-}
+      HTTP_ADMIN_TOKEN: ${DEAD_LETTER_TOKEN:-${HTTP_ADMIN_TOKEN:-}}
       FIGURES_PAGE_URL: http://127.0.0.1:${FIGURES_PORT:-8084}/
     ports: ["127.0.0.1:${PAGE_PORT:-8086}:8080"]
     depends_on: {rabbitmq: {condition: service_healthy}}
@@ -220,6 +233,8 @@ services:
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
+      # Otherwise Grafana creates the user admin with the password admin.
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
     ports: ["127.0.0.1:3000:3000"]
     configs:
@@ -242,6 +257,17 @@ services:
     logging: *logging
 
 configs:
+  postgres:
+    # The first matching line applies, so only an installation without a password reaches the last line.
+    content: |
+      local all all trust
+      local replication all trust
+      ${POSTGRES_PASSWORD:+host all all all scram-sha-256}
+      host all all all trust
+  redis:
+    # In a file, because every user of the host can read a command's arguments.
+    content: |
+      requirepass "${REDIS_PASSWORD:-}"
   prometheus:
     content: |
       global: {scrape_interval: 5s, evaluation_interval: 15s}
