@@ -170,9 +170,15 @@ struct Load: Sendable {
                     outcomes[id].map { $0.cancelled != nil || $0.decided?.status == .rejected } ?? false
                 }
         }
-        // A flight cancellation publishes its bookings' cancellations at about the time of its reply.
+        // The events of a flight cancellation can arrive after its reply.
         let cancelsFlights = performed.contains { if case .end = $0.issued.command { true } else { false } }
-        if cancelsFlights { try await Task.sleep(for: .seconds(1)) }
+        if cancelsFlights {
+            let stored = try await Observer(client, translator).bookings(requested)
+            let stranded = Set(stored.filter { $0.value.outcomes.cancelled != nil }.keys)
+            try? await eventually("the cancellations of the flights' bookings", within: 60) {
+                probe.outcomes(of: stranded).count { $0.value.cancelled != nil } == stranded.count
+            }
+        }
         // The second copy of a command may take effect after the reply to the first copy.
         let mayChangeMore = performed.map(\.issued).contains { issued in
             guard issued.isRepeated else { return false }
