@@ -31,9 +31,9 @@ import Testing
         let names = Message.fields.flatMap { $0.name == "from" ? ["from", "to"] : [$0.name] }
         let published = try #require(try read("schemas/\(message).json")["properties"]?.object?.names)
         #expect(Set(names + (names.contains("preview") ? ["dry_run"] : [])) == Set(published))
-        // TripChange stores its fields in a BookingChange, whose table is checked here.
+        // Two commands store their fields in a BookingChange and a FlightSchedule, whose tables are checked here.
         let properties = Mirror(reflecting: Message()).children.filter { $0.label != "problems" }
-        if type != TripChange.self { #expect(names.count == properties.count) }
+        if type != TripChange.self, type != FlightReschedule.self { #expect(names.count == properties.count) }
         let examples = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path + "/examples")
             .filter { $0.hasPrefix(message + ".") && !$0.contains(".answer.") }
         #expect(examples.count >= 2)
