@@ -14,8 +14,7 @@ booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
            booking-intake.holds, booking-intake.mails, booking-intake.lists]
   servers: [postgresql]
-  # Once the tariff has rules, a replica opens one more connection to RabbitMQ.
-  connections: {rabbitmq: 23, postgresql: 7}
+  connections: {rabbitmq: 24, postgresql: 7}
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
               loyalty.awarded, mail.requested, quote.fared, tariff.comparison, tariff.offers, tariff.steps,
               # The events of other services, after a listener has refused them.
