@@ -51,7 +51,7 @@ struct BrokerUserTests {
                 _ = try await client.ask("query.comments", Array("{}".utf8), timeout: .hang)
             } throws: {
                 guard case .refused(let reason) = $0 as? ClientError else { return false }
-                return reason.contains("query.comments") && "\($0)".contains("`operator`")
+                return reason.contains("query.comments") && "\($0)".contains("needs the login of an operator")
             }
             await client.close()
         }
