@@ -1,6 +1,7 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloContract
+import CarameloExperiments
 import CarameloLocking
 import CarameloPostgres
 import Foundation
@@ -144,7 +145,13 @@ package final class TestSystem: Sendable {
     /// lack that permission. Existing objects are kept.
     package func declareTopology() async throws {
         guard let users else { return }
-        try await broker("POST", "definitions", users.definitions(isFast: environment["FAST_RETRY"] == "1"))
+        let definitions = try users.definitions(isFast: environment["FAST_RETRY"] == "1")
+        // An overloaded broker can time out while it creates a quorum queue. The import ignores that failure, and only
+        // reports that the queue's bindings have no destination.
+        try await eventually("the broker has created all queues") {
+            try await broker("POST", "definitions", definitions)
+            return true
+        }
     }
 
     package func drop() async throws { try await servers.administer("DROP DATABASE IF EXISTS \(name) WITH (FORCE)") }
