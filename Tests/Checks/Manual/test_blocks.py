@@ -27,8 +27,8 @@ FILES = ("bookings.dump", "caramelo_1.deb", "caramelo-commands-1.tar.gz", "java/
 
 @pytest.mark.parametrize("shell", SHELLS)
 def test_commands_are_recorded(shell, tmp_path):
-    block = BLOCKS["docs/operating/broker-loss.md:2"]
-    assert _commands(shell, block, _filled(block), tmp_path) == ["<rabbitmqctl><import_definitions><broker_two words.json>"]
+    block = BLOCKS["docs/operating/broker-loss.md:4"]
+    assert _commands(shell, block, _filled(block), tmp_path) == ["<booking-intake><--publish-since><two words>"]
 
 
 @pytest.mark.parametrize("name", BLOCKS)
