@@ -232,9 +232,6 @@ package actor PostgresConnection {
         close()
         let login = try logIn()
         (link, facts) = login
-        guard RequiredDatabase.isSatisfied(by: facts.database) else {
-            throw PostgresError(.connectionLost, "the server has been restarted, or the URL leads to another database")
-        }
         return login.link
     }
 
@@ -251,13 +248,22 @@ package actor PostgresConnection {
 
     var isOpen: Bool { link != nil }
 
+    /// The server that has answered the latest login: its address, and an id that all of its addresses share.
+    package var server: (address: String, id: String) { (facts.address, facts.database) }
+
     private typealias Login = (link: PostgresLink, facts: PostgresSession.Facts)
 
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
+        var facts = PostgresSession.Facts()
         let link = try PostgresLink.connect(
-            url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
-        onResponse(nil)
-        let facts = try session.configure(on: link)
+            url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds
+        ) { link throws(PostgresError) in
+            onResponse(nil)
+            facts = try session.configure(on: link)
+            guard RequiredDatabase.isSatisfied(by: facts.database) else {
+                throw PostgresError(.connectionLost, "\(link.address) has been restarted, or leads to another database")
+            }
+        }
         return (link, facts)
     }
 

@@ -19,13 +19,22 @@ struct PostgresHosts {
         hosts = Self.hosts(in: url.options) ?? [[]]
     }
 
+    /// A URL for each host, which also leads to a standby.
+    var separateURLs: [String] {
+        hosts.map { host in
+            let options = (host + [("target_session_attrs", "any")]).map {
+                "\($0)=\(PostgresURL.escaped($1[...], "%&="))"
+            }
+            return url + (url.contains("?") ? "&" : "?") + options.joined(separator: "&")
+        }
+    }
+
     /// Splits the URL's lists of hosts and ports into separate hosts.
     /// - Returns: `nil` if libpq should choose the host itself, for example because the URL has only one host or
-    ///   selects another strategy.
+    ///   does not ask for the primary.
     private static func hosts(in options: [String: String]) -> [Host]? {
         let wantsPrimary = ["read-write", "primary"].contains(options["target_session_attrs"] ?? "read-write")
-        let isInOrder = (options["load_balance_hosts"] ?? "disable") == "disable"
-        guard wantsPrimary, isInOrder, options["hostaddr"] == nil else { return nil }
+        guard wantsPrimary, options["hostaddr"] == nil else { return nil }
         let names = items(of: options["host"])
         let ports = items(of: options["port"])
         guard names.count > 1, !names.contains("") else { return nil }

@@ -13,8 +13,10 @@ extension PostgresLink {
 
     /// Connects and logs in. The timeout applies to each host and address of the URL, and excludes DNS lookups. Unless
     /// the URL says otherwise, the server must be writable: the primary, not a standby.
+    /// - Parameter accept: is called after a login. If it throws, the next host is tried.
     static func connect(
-        url: String, applicationName: String, files: TLSFiles, timeoutSeconds: Int
+        url: String, applicationName: String, files: TLSFiles, timeoutSeconds: Int,
+        accept: (PostgresLink) throws(PostgresError) -> Void
     ) throws(PostgresError) -> PostgresLink {
         let url = try read(url)
         // libpq's default verifies no certificate, and falls back to plain text if the server has no TLS. If a CA file
@@ -31,9 +33,10 @@ extension PostgresLink {
         settings += [("dbname", url.text), ("client_encoding", "UTF8"), ("connect_timeout", String(timeoutSeconds))]
         let mustBeWritable = (url.options["target_session_attrs"] ?? "read-write") == "read-write"
         return try PostgresHosts(url).first { host throws(PostgresError) in
-            if mustBeWritable { return try openWritable(settings + host, within: .seconds(timeoutSeconds)) }
-            let link = try open(settings + host)
-            _ = try link.isWritable(within: .seconds(timeoutSeconds))
+            let limit = Duration.seconds(timeoutSeconds)
+            let link = try mustBeWritable ? openWritable(settings + host, within: limit) : open(settings + host)
+            if !mustBeWritable { _ = try link.isWritable(within: limit) }
+            try accept(link)
             return link
         }
     }

@@ -24,6 +24,13 @@ import Glibc
     /// The host and port, for error messages.
     var address: String { unsafe "\(String(cString: PQhost(connection))):\(String(cString: PQport(connection)))" }
 
+    /// The host, port and database name, in the form of ``PostgresConnection/address(inURL:)``.
+    var databaseAddress: String {
+        let values = unsafe ["host": PQhost(connection), "port": PQport(connection), "dbname": PQdb(connection)]
+        return PostgresURL.address(
+            options: unsafe values.compactMapValues { unsafe $0.map { unsafe String(cString: $0) } })
+    }
+
     /// Whether the server has closed the idle connection. Any readable data is treated as a close, because other
     /// unsolicited messages are rare, and reconnecting does no harm.
     var isClosed: Bool {

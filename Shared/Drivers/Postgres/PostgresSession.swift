@@ -35,6 +35,8 @@ struct PostgresSession {
         var isPooled = false
         /// The value of ``RequiredDatabase/prefix``.
         var database = ""
+        /// The host, port and database name.
+        var address = ""
         /// The quoted schema that replaces the default search path behind a pooler.
         var schema: String?
     }
@@ -63,7 +65,8 @@ struct PostgresSession {
             """
         let result = try link.run(script: script, within: statementTimeout)
         var facts = Facts(
-            isPooled: result.text(row: 0, column: 0) == "0", database: result.text(row: 0, column: 1) ?? "")
+            isPooled: result.text(row: 0, column: 0) == "0", database: result.text(row: 0, column: 1) ?? "",
+            address: link.databaseAddress)
         if facts.isPooled {
             let found = try link.run(script: "SELECT (\(Self.schemaOffDefaultPath))", within: statementTimeout)
             facts.schema = found.text(row: 0, column: 0)

@@ -12,9 +12,19 @@ extension PostgresConnection {
         return nil
     }
 
+    /// A URL for each server of a connection URL. It leads to that server even while the server is a standby.
+    package static func servers(inURL url: String) -> [String] {
+        (try? PostgresHosts(PostgresURL(url)))?.separateURLs ?? [url]
+    }
+
     /// The hosts, ports and database name of a connection URL, without any secret, such as `db1:5432/bookings`.
     package static func address(inURL url: String) -> String {
-        let options = (try? PostgresURL(url))?.options ?? [:]
+        PostgresURL.address(options: (try? PostgresURL(url))?.options ?? [:])
+    }
+}
+
+extension PostgresURL {
+    static func address(options: [String: String]) -> String {
         let hosts = PostgresHosts.items(of: options["host"] ?? options["hostaddr"] ?? "")
         let ports = PostgresHosts.items(of: options["port"] ?? "")
         let servers = hosts.enumerated().map { index, host in
@@ -90,7 +100,7 @@ struct PostgresURL {
     }
 
     /// Percent-encodes spaces, control characters and the characters in `others`. libpq 18 refuses unescaped spaces.
-    private static func escaped(_ text: Substring, _ others: String) -> String {
+    static func escaped(_ text: Substring, _ others: String) -> String {
         Percent.encode(text) { $0 > 0x20 && $0 != 0x7F && !others.utf8.contains($0) }
     }
 

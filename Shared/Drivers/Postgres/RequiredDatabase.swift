@@ -1,5 +1,5 @@
 /// Restricts the statements of a task to one database on one run of a server. A connection reconnects unnoticed, and its
-/// URL may lead elsewhere by then.
+/// URL may lead elsewhere by then. A login skips the hosts that have another database.
 package enum RequiredDatabase {
     /// The server's start time in microseconds, the database's oid, and any further text, separated by slashes. With
     /// `nil`, any database is used.

@@ -46,6 +46,15 @@ struct HostsTests {
         #expect(try tried(url, primary: "a:1") == ["a:1"])
     }
 
+    @Test("Each server gets a URL of its own, with the other settings")
+    func separate() throws {
+        let urls = PostgresConnection.servers(inURL: "postgres://u:p%40@a:1,[::1],%2Frun%2Fa%26b/d?sslmode=require")
+        #expect(urls.map(PostgresConnection.address) == ["a:1/d", "[::1]:5432/d", "/run/a&b:5432/d"])
+        let options = try PostgresURL(urls[0]).options
+        #expect(
+            [options["password"], options["sslmode"], options["target_session_attrs"]] == ["p@", "require", "any"])
+    }
+
     @Test("The error has the reason of each host")
     func reasons() async throws {
         let db = PostgresConnection(url: "postgres://127.0.0.1:1,127.0.0.1:2/none", applicationName: "tests")
