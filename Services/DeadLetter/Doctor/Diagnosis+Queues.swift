@@ -75,7 +75,8 @@ extension Diagnosis {
                     "check the nodes' logs; if the problem lasts for a minute, restart one of \(queue.texts("online").joined(separator: ", "))"
             )
         }
-        let wanted = min(3, state.nodes.count)
+        // A stream can be read only on a node that has a member.
+        let wanted = queue.type == "stream" ? state.nodes.count : min(3, state.nodes.count)
         if members < wanted {
             add(
                 subject,
