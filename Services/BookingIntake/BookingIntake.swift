@@ -48,19 +48,23 @@ struct BookingIntake: AsyncParsableCommand {
             let sale = try SaleSettings(service.settings)
             let unchecked = Database(
                 url: url, files: service.settings.files, currency: sale.currency, logger: service.logger)
-            let admission = Admission(of: unchecked, service: service) {
-                try await unchecked.migrate(withSampleDestinations: sale.hasSampleDestinations)
+            let memory = DatabaseMemory(service)
+            let migrate = { @Sendable in try await unchecked.migrate(withSampleDestinations: sale.hasSampleDestinations)
             }
+            let admission = Admission(of: unchecked, memory: memory, peers: service.peers, migrate: migrate)
             // The skipped numbers must be stored before the database is adopted, and so begins to sell.
             let database = maintenance.lostSince == nil ? unchecked.guarded(by: admission) : unchecked
             let handlers = Handlers(
                 outbox: Outbox(database: database), sale: sale, clock: clock,
                 retrySchedule: service.retrySchedule,
                 failoverTime: try service.settings.brokerFailoverTime())
-            if let plan = maintenance.plan(handlers, admission) { return plan }
+            let adoption = Adoption(database: unchecked, memory: memory, migrate: migrate)
+            if let plan = maintenance.plan(handlers, adoption) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
                 // An admission waits for these replies, so they must not wait for an admission.
-                health = try await HealthCheck(database: unchecked, timeZone: clock.name).read()
+                health = try await RequiredDatabase.$id.withValue(admission.admittedID) {
+                    try await HealthCheck(database: unchecked, timeZone: clock.name).read()
+                }
                 health.locked = await database.lockedSubjects()
             }
             let pricing = QueryClient("offers", of: service, timeout: OfferUpdater.timeout)
@@ -74,7 +78,7 @@ struct BookingIntake: AsyncParsableCommand {
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
                     return handlers.jobs(broker, pricing: pricing, databaseURL: url, settings: service.settings)
-                        + [admission.job]
+                        + [admission.job(reportingTo: service.health)]
                 },
                 finish: { _ in await handlers.executor.finish() })
         }

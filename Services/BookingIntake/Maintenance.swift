@@ -24,6 +24,12 @@ struct Maintenance: ParsableArguments {
                 + "stop working. Use it after restoring, moving or upgrading the database."))
     var adoptDatabase = false
 
+    @Flag(
+        help: ArgumentHelp(
+            "Adopt the database even if another server in DATABASE_URL is unreachable or has data that the database "
+                + "lacks. Create missing tables even if another schema has such tables."))
+    var yes = false
+
     private var taskCount: Int { [publishSince != nil, lostSince != nil, adoptDatabase].count { $0 } }
 
     var isRequested: Bool { taskCount > 0 }
@@ -32,6 +38,9 @@ struct Maintenance: ParsableArguments {
         if taskCount > 1 {
             throw ValidationError("Give only one of --publish-since, --lost-since and --adopt-database.")
         }
+        if yes, !adoptDatabase, lostSince == nil {
+            throw ValidationError("--yes needs --adopt-database or --lost-since.")
+        }
         // A mistyped year would skip so many booking numbers that all future numbers would be longer.
         if let lostSince, lostSince < Timestamp.now.advanced(bySeconds: -5 * 365 * 86_400) {
             throw ValidationError("--lost-since is more than five years ago.")
@@ -39,47 +48,41 @@ struct Maintenance: ParsableArguments {
     }
 
     /// The plan for the requested task; nil if no maintenance option is given.
-    func plan(_ handlers: Handlers, _ admission: Admission) -> ServicePlan? {
+    func plan(_ handlers: Handlers, _ adoption: Adoption) -> ServicePlan? {
         if adoptDatabase {
-            return Self.plan(
-                handlers, migrates: false, done: "the database was adopted", failed: "the database was not adopted"
-            ) { _ in
-                ["database": "\(handlers.database.address)", "former": "\(try await Self.adopt(admission) ?? "none")"]
+            return Self.plan(handlers, done: "the database was adopted", failed: "the database was not adopted") { _ in
+                try await adoption.run(isConfirmed: yes)
             }
         }
         if let publishSince {
-            return Self.plan(handlers, done: "the events were published", failed: "some events were not published") {
+            return Self.plan(
+                handlers, done: "the events were published", failed: "some events were not published",
+                prepare: handlers.migrate
+            ) {
                 let totals = try await Republication(outbox: handlers.outbox, since: publishSince).run($0)
                 return ["events": "\(totals.published)", "left_out": "\(totals.skipped)"]
             }
         }
         guard let lostSince else { return nil }
-        return Self.plan(handlers, done: "a new epoch was started", failed: "no new epoch was started") { _ in
+        let prepare = { @Sendable in
+            if !yes { try await handlers.database.requireNoHiddenTables() }
+            try await handlers.migrate()
+        }
+        return Self.plan(
+            handlers, done: "a new epoch was started", failed: "no new epoch was started", prepare: prepare
+        ) { _ in
             try await handlers.database.beginEpoch(lostSince: lostSince)
             return [:]
         }
     }
 
-    /// Adopts the database, and waits briefly for unavailable servers. The manual runs this in a pod that has just
-    /// started, whose connections the cluster's network may still refuse.
-    private static func adopt(_ admission: Admission) async throws -> String? {
-        let deadline = ContinuousClock.now + .seconds(20)
-        while true {
-            do {
-                return try await admission.adopt()
-            } catch is DependencyUnavailable where .now < deadline {
-                try await Task.sleep(for: .seconds(1))
-            }
-        }
-    }
-
     /// A plan that consumes no queue, runs the job, and exits with status 0 or 1.
     private static func plan(
-        _ handlers: Handlers, migrates: Bool = true, done: String, failed: String,
+        _ handlers: Handlers, done: String, failed: String, prepare: @escaping @Sendable () async throws -> Void = {},
         job: @escaping @Sendable (BrokerAccess) async throws -> Logger.Metadata
     ) -> ServicePlan {
         ServicePlan(
-            [], prepare: { if migrates { try await handlers.migrate() } },
+            [], prepare: prepare,
             finish: { broker in
                 do {
                     let result = try await job(broker)

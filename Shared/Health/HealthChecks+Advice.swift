@@ -17,6 +17,7 @@ extension HealthChecks {
                 "corrija `DATABASE_URL`, o ejecute `\(adoption)` si reemplazó la base de datos a propósito. "
                     + "Las solicitudes esperan a una réplica con la base correcta")
         }
+        if error.contains(ServiceHealth.Database.unreadableRecord) { return recordAdvice }
         return switch RefusalReason(of: error) {
         case .limit:
             localized(
@@ -33,6 +34,18 @@ extension HealthChecks {
                 "revise que el vhost de `AMQP_URL` exista y que el usuario tenga permisos en ese vhost")
         case .permission, .other: nil
         }
+    }
+
+    private var recordAdvice: String {
+        let add = "`rabbitmq-streams add_replica --vhost VHOST \(QueueName.database) NODE`"
+        let delete = "`rabbitmqctl delete_queue --vhost VHOST \(QueueName.database)`"
+        return localized(
+            "start all RabbitMQ nodes. For a node that has joined the cluster, run \(add). If the stream stays "
+                + "unreadable, as after a power loss, check `DATABASE_URL` of all replicas, then run \(delete) and "
+                + "`bookings broker setup`",
+            "inicie todos los nodos de RabbitMQ. Para un nodo que se unió al clúster, ejecute \(add). Si el stream sigue "
+                + "ilegible, como tras un corte de energía, revise `DATABASE_URL` de todas las réplicas; luego ejecute "
+                + "\(delete) y `bookings broker setup`")
     }
 
     var readinessAdvice: String {

@@ -47,7 +47,7 @@ extension Database {
         try requireOwnCurrency(stored: try row.string("currency"))
         if try !row.bool("has_committed") { try await requireNoBlockedCommit(on: connection) }
         return ServiceHealth.Database(
-            address: address, id: try row.string("id"), heartbeat: try row.time("heartbeat_ms"))
+            address: await connection.server.address, id: try row.string("id"), heartbeat: try row.time("heartbeat_ms"))
     }
 
     /// An old heartbeat alone is no outage: its row may be locked, or its job may be waiting for the pool.

@@ -12,8 +12,8 @@ import Logging
 /// offers (by subject), and the offers.
 struct Database: Sendable {
     let pool: PostgresPool
-    /// The server and database name in the URL.
-    let address: String
+    /// The servers that the URL names.
+    let servers: [DatabaseServer]
     let logger: Logger
     /// The currency in this replica's settings.
     let currency: Currency
@@ -27,7 +27,7 @@ struct Database: Sendable {
     ///   - files: the TLS files, unless the URI specifies other files.
     init(url: String, files: TLSFiles, currency: Currency = .cop, logger: Logger) {
         pool = PostgresPool(url: url, applicationName: "booking-intake", files: files, size: 6)
-        address = PostgresConnection.address(inURL: url)
+        servers = PostgresConnection.servers(inURL: url).map { DatabaseServer(url: $0, files: files) }
         self.currency = currency
         self.logger = logger
         locks = LockIsolation(logger: logger) { [pool] in pool.delay }

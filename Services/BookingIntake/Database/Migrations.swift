@@ -19,7 +19,7 @@ extension Database {
     ]
 
     /// Migrates the database to the newest version, and begins an epoch if necessary. Several replicas may call this at
-    /// once.
+    /// once. With a current schema it runs no DDL, which would end a provider's blue/green deployment.
     /// - Throws: ``DependencyUnavailable``, also if the database has another currency, or
     ///   ``ServerRequirements/RequirementError``.
     func migrate(withSampleDestinations hasSamples: Bool = false) async throws {
@@ -37,6 +37,18 @@ extension Database {
         WHERE name = 'deadlock_timeout'
         """
 
+    /// Lets the transaction create objects beside the existing tables, even if another schema now precedes theirs in the
+    /// search path. It returns no row if there are no tables.
+    ///
+    /// It reads `pg_class`, because the cache behind `to_regclass` may lack the tables of a replica that has just
+    /// released the advisory lock.
+    private static let preferSchemaOfTables: PostgresStatement = """
+        SELECT set_config('search_path', relnamespace::regnamespace || ', ' || current_setting('search_path'), true)
+        FROM (SELECT relnamespace FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relname = 'schema_versions' AND nspname = ANY (current_schemas(false))
+            ORDER BY array_position(current_schemas(false), nspname) LIMIT 1) AS first_in_path
+        """
+
     /// Applies all migrations to a new database, or only the next migration to a database in use. Holding the locks of
     /// several migrations would block the running replicas for longer, and could deadlock with them.
     /// - Returns: whether migrations remain.
@@ -45,11 +57,13 @@ extension Database {
             // The lock lets only one replica migrate at a time. Its key is arbitrary.
             try connection.run("SELECT pg_advisory_xact_lock(7236180941)")
             try connection.run(Self.limitLockWaits)
-            try connection.execute(
-                script: """
-                    CREATE TABLE IF NOT EXISTS schema_versions (
-                        version int PRIMARY KEY, applied_at timestamptz NOT NULL DEFAULT now())
-                    """)
+            if try connection.run(Self.preferSchemaOfTables).isEmpty {
+                try connection.execute(
+                    script: """
+                        CREATE TABLE schema_versions (
+                            version int PRIMARY KEY, applied_at timestamptz NOT NULL DEFAULT now())
+                        """)
+            }
             let rows = try connection.run("SELECT coalesce(max(version), 0) AS version FROM schema_versions")
             let version = try rows[0].int("version")
             let target = version == 0 ? Self.migrations.count : version + 1

@@ -10,7 +10,7 @@ struct ServerRequirements: Sendable {
 
     private let encoding: String
     private let isolation: String
-    /// Nil if the search path names no schema that the user may use.
+    /// The schema of the tables, or in which they would be created; nil if the search path names no usable schema.
     private let schema: String?
     private let user: String
     private let mayCreateTables: Bool
@@ -20,9 +20,10 @@ struct ServerRequirements: Sendable {
         let row = try await database.run(
             """
             SELECT current_setting('server_encoding') AS encoding, current_setting('transaction_isolation') AS isolation,
-                quote_ident(current_schema()) AS schema, quote_ident(current_user) AS login,
-                coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS may_create,
+                quote_ident(name) AS schema, quote_ident(current_user) AS login,
+                coalesce(has_schema_privilege(name, 'CREATE'), false) AS may_create,
                 to_regclass('schema_versions') IS NULL AS is_new
+            FROM (SELECT coalesce(\(.schemaOfTables), current_schema()) AS name) AS own
             """)[0]
         encoding = try row.string("encoding")
         isolation = try row.string("isolation")
@@ -62,6 +63,22 @@ struct ServerRequirements: Sendable {
 }
 
 extension Database {
+    /// Refuses a database without tables in the search path, if the user has Caramelo's tables in another schema.
+    func requireNoHiddenTables() async throws {
+        let rows = try await run(
+            """
+            SELECT relnamespace::regnamespace::text AS schema, quote_ident(current_user) AS login FROM pg_class
+            WHERE relname = 'booking_changes' AND pg_has_role(relowner, 'USAGE')
+                AND to_regclass('schema_versions') IS NULL
+            """)
+        guard let row = rows.first else { return }
+        let schema = try row.string("schema")
+        throw ServerRequirements.RequirementError(
+            description: "the schema \(schema) has the tables of an installation, but is not in the search path. "
+                + "Run ALTER ROLE \(try row.string("login")) SET search_path = \(schema), "
+                + "or add --yes to create empty tables beside them")
+    }
+
     /// Reports a shortage of connections, a refused login and unmet requirements to the log and the health check.
     func serverChecks(_ health: Health) -> [BackgroundJob] {
         [

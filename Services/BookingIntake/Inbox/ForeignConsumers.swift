@@ -27,6 +27,6 @@ actor ForeignConsumers {
         checksWithSurplus = hasSurplus ? checksWithSurplus + 1 : 0
         previous = ids.count > 1 ? await broker.consumers(of: QueueName.requests).map { (ids, $0) } : nil
         guard checksWithSurplus >= Self.minChecks else { return nil }
-        return "a booking-intake with another broker or virtual host uses \(database.address) too"
+        return "a booking-intake with another broker or virtual host uses \(try await database.inspect().address) too"
     }
 }

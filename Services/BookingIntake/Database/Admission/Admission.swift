@@ -1,37 +1,37 @@
 import CarameloConnections
 import CarameloContract
 import CarameloLocking
+import CarameloPostgres
 import CarameloRuntime
 
-/// Lets a replica use its database only while that is the installation's database.
+/// Lets a replica use only the installation's database, and finds that database among the servers of the URL.
 ///
 /// The database is compared with the ``DatabaseMemory`` before its first use, after each error that another database
 /// could have caused, and when the record names another database. Nothing is written to a refused database.
 final class Admission: Sendable {
-    private struct Refusal: Error, CustomStringConvertible {
-        let description: String
-    }
-
     private struct State {
         /// The id of the database that was last admitted.
         var id: String?
         var isInDoubt = false
-        /// Concurrent callers share one attempt to change the record.
-        var takeover: Task<Void, any Error>?
+        /// Concurrent callers share one search.
+        var search: Task<DatabaseHistory?, any Error>?
     }
 
     /// Statements that run on this value bypass the admission.
     private let database: Database
-    private let migrate: @Sendable () async throws -> Void
     private let memory: DatabaseMemory
-    private let service: ServiceContext
+    private let peers: Peers
+    private let migrate: @Sendable () async throws -> Void
     private let state = Locked(State())
 
-    init(of database: Database, service: ServiceContext, migrate: @escaping @Sendable () async throws -> Void) {
+    init(
+        of database: Database, memory: DatabaseMemory, peers: Peers,
+        migrate: @escaping @Sendable () async throws -> Void
+    ) {
         self.database = database
-        self.service = service
+        self.memory = memory
+        self.peers = peers
         self.migrate = migrate
-        memory = DatabaseMemory(service)
     }
 
     /// The id of the installation's database.
@@ -46,48 +46,42 @@ final class Admission: Sendable {
     /// Causes a new comparison before the next statement.
     func doubt() { state.withLock { $0.isInDoubt = true } }
 
-    /// Returns the id of the replica's database if the replica may use it.
-    /// - Throws: ``DependencyUnavailable``, which names both databases if they differ.
+    /// Returns the id of the database that the replica may use.
+    /// - Throws: ``DependencyUnavailable``, which names the refused servers and the installation's database.
     @discardableResult
     func require() async throws -> String {
         if let admittedID { return admittedID }
-        return try await compare().own.id
+        return try await compare().own.identity.id
     }
 
     /// Records the database's progress, so that a copy without that progress is never admitted.
-    var job: BackgroundJob {
-        BackgroundJob("database record", every: .seconds(3), startsAtOnce: true) { [self] in
+    func job(reportingTo health: Health) -> BackgroundJob {
+        BackgroundJob("database record", every: .seconds(1), startsAtOnce: true) { [self] in
             let (own, known) = try await compare()
-            if known.isOutdated(by: own) { try await memory.append(KnownDatabase(own, after: known)) }
+            var problem: String?
+            defer { health.warn("record of the database", problem) }
+            do {
+                if known.isOutdated(by: own) { try await memory.append(KnownDatabase(own, after: known)) }
+            } catch let error as DependencyUnavailable {
+                // Sales continue without new records, so nothing else would report a damaged stream.
+                if error.reason.contains(ServiceHealth.Database.unreadableRecord) { problem = error.reason }
+                throw error
+            }
         }
     }
 
-    /// Makes this replica's database the installation's database. Replicas with another database stop working.
-    /// - Returns: the address of the former database.
-    func adopt() async throws -> String? {
-        let former = try await memory.read()
-        try await migrate()
-        while true {
-            guard let own = try await database.readIdentity().identity else { throw refusal(.empty, beside: former) }
-            if try await memory.append(KnownDatabase(own, after: memory.latest)) { return former?.database.address }
-        }
-    }
-
-    private func compare() async throws -> (own: DatabaseIdentity, known: KnownDatabase) {
+    private func compare() async throws -> (own: DatabaseHistory, known: KnownDatabase) {
         do {
             // An error of the database is reported even while the broker is unavailable.
-            if memory.latest == nil { _ = try await database.readIdentity() }
+            if memory.latest == nil { _ = try await database.inspect() }
             while true {
                 let known = try await memory.read()
-                let (own, hasEpoch) = try await database.readIdentity(lookingFor: known?.database.epoch ?? 0)
-                let hasFollowed = state.withLock(\.id) == known?.database.id
-                let verdict = known?.verdict(on: own, hasEpoch: hasEpoch, hasFollowed: hasFollowed)
-                if case .unfamiliar(let difference) = verdict { throw refusal(difference, beside: known) }
-                if verdict == .same, let own, let known {
-                    state.withLock { ($0.id, $0.isInDoubt) = (own.id, false) }
-                    return (own, known)
+                let first = try await database.inspect()
+                let own = known?.names(first.history) == true ? first.history : try await searchOnce(from: first, known)
+                if let own, let latest = memory.latest, latest.names(own) {
+                    state.withLock { ($0.id, $0.isInDoubt) = (own.identity.id, false) }
+                    return (own, latest)
                 }
-                try await takeOverOnce(own, from: known)
             }
         } catch {
             doubt()
@@ -95,55 +89,72 @@ final class Admission: Sendable {
         }
     }
 
-    private func takeOverOnce(_ own: DatabaseIdentity?, from known: KnownDatabase?) async throws {
-        let takeover = state.withLock { state in
+    private func searchOnce(from first: Inspection, _ known: KnownDatabase?) async throws -> DatabaseHistory? {
+        let search = state.withLock { state in
             let task =
-                state.takeover
+                state.search
                 ?? Task {
-                    defer { self.state.withLock { $0.takeover = nil } }
-                    try await takeOver(own, from: known)
+                    defer { self.state.withLock { $0.search = nil } }
+                    return try await self.search(from: first, known)
                 }
-            state.takeover = task
+            state.search = task
             return task
         }
-        try await takeover.value
+        return try await search.value
     }
 
-    /// Records the installation's first database, or a successor, unless the record has changed meanwhile.
-    private func takeOver(_ own: DatabaseIdentity?, from known: KnownDatabase?) async throws {
-        let objection = await objection(to: own, isFirst: known == nil)
-        guard memory.latest == known else { return }
+    /// Finds the recorded database. Otherwise records its successor, or the installation's first database.
+    /// - Returns: nil if the record has changed meanwhile.
+    private func search(from first: Inspection, _ known: KnownDatabase?) async throws -> DatabaseHistory? {
+        let servers = await [first] + database.inspectServers(besides: first)
+        let writable = servers.filter { $0.state == .writable }
+        guard let known else {
+            guard Set(writable.map(\.serverID)).count < 2 else { throw Refusal.ofSeveralPrimaries(writable) }
+            return try await takeOver(writable.first ?? first, from: nil)
+        }
+        let chosen = known.choose(among: writable.compactMap(\.history))
+        if known.names(chosen) { return chosen }
+        guard let chosen, let server = writable.first(where: { $0.history == chosen }) else {
+            throw Refusal.of(servers, by: known)
+        }
+        return try await takeOver(server, from: known)
+    }
+
+    /// A successor begins its epoch before it is recorded. The record then has a mark that the former database lacks,
+    /// before anything is sold.
+    private func takeOver(_ server: Inspection, from known: KnownDatabase?) async throws -> DatabaseHistory? {
+        let objection = await objection(to: server)
+        guard memory.latest == known else { return nil }
         if let objection { throw objection }
-        if known == nil { try await migrate() }
-        if let own { try await memory.append(KnownDatabase(own, after: known)) }
+        let own = try await RequiredDatabase.$id.withValue(server.serverID) {
+            if known == nil { try await migrate() } else { try await beginEpoch(on: server) }
+            return try await database.inspect().history
+        }
+        guard let own, known?.difference(of: own) == nil else { return nil }
+        try await memory.append(KnownDatabase(own, after: known))
+        return own
     }
 
-    /// Asks the other replicas about the two things that the record cannot show: a snapshot that is only seconds old,
-    /// and the database of replicas of 1.4, which write no record. Their replies can only delay an admission.
-    private func objection(to own: DatabaseIdentity?, isFirst: Bool) async -> (any Error)? {
+    private func beginEpoch(on server: Inspection) async throws {
+        do {
+            try await database.storeEpoch(in: server.history?.identity.id)
+        } catch let error as PostgresError {
+            throw DependencyUnavailable("PostgreSQL", error)
+        }
+    }
+
+    /// Asks whether a replica still works with another database, because a snapshot that is only seconds old looks like
+    /// a standby. The replies can only delay an admission.
+    private func objection(to server: Inspection) async -> (any Error)? {
+        let id = server.history?.identity.id
         let isRival = { (reply: ServiceHealth) in
-            guard let id = reply.replica?.database?.id, id != own?.id else { return false }
-            return isFirst || reply.dependencies.allSatisfy { $0.problem == nil }
+            guard let other = reply.replica?.database?.id else { return false }
+            return other != id && reply.dependencies.allSatisfy { $0.problem == nil }
         }
-        try? await withTimeout(.seconds(3)) { try await self.service.peers.waitForBroker() }
-        let peers = await service.peers.ask { isRival($0) || own != nil && $0.replica?.database?.id == own?.id }
-        if let rival = peers?.replies.first(where: isRival)?.replica?.database {
-            return refusal("differs from the database of a running replica", expected: rival.address)
-        }
-        let isConfirmed = peers?.replies.contains { $0.replica?.database != nil } ?? false
-        if let peers, !isFirst || peers.isComplete || isConfirmed { return nil }
-        return DependencyUnavailable("PostgreSQL", Refusal(description: "a replica has not reported its database yet"))
-    }
-
-    private func refusal(_ difference: KnownDatabase.Difference, beside known: KnownDatabase?) -> any Error {
-        refusal(difference.rawValue, expected: known?.database.address ?? "unknown")
-    }
-
-    private func refusal(_ difference: String, expected address: String) -> any Error {
-        let command = ServiceHealth.Database.adoptionCommand
-        let problem =
-            "DATABASE_URL names \(database.address), which \(difference); this installation's database was last seen at "
-            + "\(address). Correct DATABASE_URL, or run `\(command)` with this replica's settings"
-        return DependencyUnavailable("PostgreSQL", Refusal(description: problem))
+        try? await withTimeout(.seconds(3)) { try await self.peers.waitForBroker() }
+        guard let answers = await peers.ask(until: { isRival($0) || id != nil && $0.replica?.database?.id == id })
+        else { return Refusal.error("a replica has not reported its database yet") }
+        let rival = answers.replies.first(where: isRival)?.replica?.database
+        return rival.map { Refusal.of(server, besideReplicaAt: $0.address) }
     }
 }

@@ -36,6 +36,7 @@ final class DatabaseMemory: Sendable {
     /// - Returns: false if another record has taken its version.
     @discardableResult
     func append(_ record: KnownDatabase) async throws -> Bool {
+        try await connect()
         await connection.perform { role, connection throws(AMQPError) in try role.append(record, on: &connection) }
         try await wait { latest?.version ?? 0 >= record.version }
         return latest == record
@@ -44,27 +45,27 @@ final class DatabaseMemory: Sendable {
     private func wait(until isDone: () -> Bool) async throws {
         let deadline = ContinuousClock.now + Self.timeout
         while !isDone() {
-            do throws(AMQPError) {
-                try await connection.connect()
-                if .now > deadline { throw await giveUp() }
-            } catch {
-                throw DependencyUnavailable("RabbitMQ", Self.explain(error))
-            }
+            try await connect()
+            if .now > deadline { throw Self.explain(await giveUp()) }
             try await Task.sleep(for: .milliseconds(5))
         }
+    }
+
+    private func connect() async throws {
+        do { try await connection.connect() } catch { throw Self.explain(error) }
     }
 
     private func giveUp() async -> AMQPError {
         let isBlocked = await connection.perform { role, _ in !role.isReady } ?? false
         if isBlocked { return AMQPError(.timedOut, "the broker has an alarm") }
-        let error = AMQPError(.timedOut, "the stream does not respond")
+        let error = AMQPError(.timedOut, "\(ServiceHealth.Database.unreadableRecord): it does not respond")
         await connection.end(because: error)
         return error
     }
 
-    private static func explain(_ error: AMQPError) -> AMQPError {
+    private static func explain(_ error: AMQPError) -> DependencyUnavailable {
         let advice = [.server(403), .server(404)].contains(error.code) ? "; run `bookings broker setup`" : ""
-        return AMQPError(
-            error.code, "cannot use the record of the database in \(QueueName.database): \(error)\(advice)")
+        let text = "cannot use the record of the database in \(QueueName.database): \(error)\(advice)"
+        return DependencyUnavailable("RabbitMQ", AMQPError(error.code, text))
     }
 }

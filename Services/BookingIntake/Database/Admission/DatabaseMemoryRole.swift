@@ -24,8 +24,14 @@ struct DatabaseMemoryRole: ConnectionRole {
         (marker, unacknowledged, isReady) = (Array(MessageID.random().utf8), nil, true)
         try connection.openChannel(Self.channel)
         try topology.declareOnce(on: &connection, channel: Self.channel)
-        try connection.consume(
-            QueueName.database, prefetch: 1_000, channel: Self.channel, arguments: ["x-stream-offset": .text("first")])
+        do {
+            let arguments: AMQPTable = ["x-stream-offset": .text("first")]
+            try connection.consume(QueueName.database, prefetch: 1_000, channel: Self.channel, arguments: arguments)
+        } catch {
+            // The broker refuses to read a damaged stream, and a stream without a member on this node.
+            guard [.server(406), .server(541)].contains(error.code) else { throw error }
+            throw AMQPError(error.code, "\(ServiceHealth.Database.unreadableRecord): \(error)")
+        }
         try publish(marker, on: &connection)
     }
 

@@ -28,20 +28,28 @@ extension Database {
     /// Begins an epoch, unless none is needed or another replica has already begun it.
     /// - Parameter lostSince: forces a new epoch, on the assumption that all data after this time is lost.
     func beginEpoch(lostSince: Timestamp? = nil) async throws {
+        guard let begun = try await storeEpoch(in: admission?.recordedID, lostSince: lostSince) else { return }
+        highWaterMark.record(epoch: begun.id, beat: begun.firstBeat)
+    }
+
+    /// Begins an epoch as ``beginEpoch(lostSince:)`` does, but leaves the ``HighWaterMark`` alone, because the database
+    /// may not be admitted yet.
+    /// - Parameter id: the database that may be changed; nil for any.
+    @discardableResult
+    func storeEpoch(in id: String?, lostSince: Timestamp? = nil) async throws -> Epoch? {
         let mark = highWaterMark.snapshot
         let (obstacle, begun) = try await inTransaction { connection throws(PostgresError) -> (NoEpoch?, Epoch?) in
             guard let state = try DatabaseState(mark, on: connection) else { return (.restoreInProgress, nil) }
             // A copy issues no booking number and no event until it has an epoch of its own.
-            if let admission, admission.recordedID != state.id { return (.otherDatabase, nil) }
+            if let id, id != state.id { return (.otherDatabase, nil) }
             guard let cause = lostSince == nil ? state.cause : .loss else { return (nil, nil) }
             let epoch = Epoch(cause, after: state, mark, lostSince: lostSince)
             try epoch.store(after: state, on: connection)
             return (nil, epoch)
         }
         if let obstacle { throw DependencyUnavailable("PostgreSQL", obstacle) }
-        guard let begun else { return }
-        highWaterMark.record(epoch: begun.id, beat: begun.firstBeat)
-        logger.log(level: begun.level, begun.message, metadata: begun.metadata)
+        if let begun { logger.log(level: begun.level, begun.message, metadata: begun.metadata) }
+        return begun
     }
 
     /// The booking numbers that epochs have skipped, in ascending order.

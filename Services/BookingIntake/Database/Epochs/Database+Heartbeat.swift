@@ -2,7 +2,8 @@ import CarameloPostgres
 import Logging
 
 // The heartbeat is a counter and a time that the replicas update every second. After a restore, the time shows up to
-// when the data is complete. A counter that has decreased shows a replica that the database has lost data.
+// when the data is complete. A counter that has decreased shows a replica that the database has lost data. The counter
+// also measures the seconds in which the database was used, so several replicas must not advance it faster than one.
 
 extension Database {
     /// Writes a heartbeat, unless another replica has just done so. Then compares the database with this process's
@@ -24,7 +25,7 @@ extension Database {
         let row = try await run(
             """
             WITH written AS (UPDATE heartbeat SET beat = beat + 1, at = now()
-                WHERE at NOT BETWEEN now() - interval '0.5 s' AND now() + interval '0.5 s' RETURNING beat)
+                WHERE at NOT BETWEEN now() - interval '0.99 s' AND now() + interval '0.99 s' RETURNING beat)
             SELECT checked_epoch() AS guard, (SELECT coalesce(max(epoch), 0) FROM epochs) AS epoch,
                 coalesce((SELECT beat FROM written), (SELECT beat FROM heartbeat)) AS beat
             """)[0]

@@ -4,7 +4,8 @@ import CarameloSupport
 import Foundation
 import Testing
 
-/// The services must cope with a loss of data by themselves: these tests run none of the steps in lost-data.md.
+/// The services must cope with a loss of data by themselves: these tests only adopt the database, and run none of the
+/// steps in lost-data.md.
 @Suite("PostgreSQL goes back in time", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct TimeTravelTests {
     private let kept = SampleRequest()
@@ -84,6 +85,14 @@ struct TimeTravelTests {
                 try await eventually("the standby has the booking") {
                     try await database.query("SELECT count(*) FROM bookings WHERE status = 'confirmed'")[0].int(0) == 1
                 }
+                // Without heartbeats, the standby's lag stays within the limit however long the test takes.
+                let lock = PostgresConnection(url: system.databaseURL, applicationName: "tests")
+                try await lock.execute(
+                    script: "SET idle_in_transaction_session_timeout = 0; BEGIN; SELECT FROM heartbeat FOR UPDATE")
+                let beat = try await system.stored("SELECT beat FROM heartbeat")
+                try await eventually("the standby has the heartbeat") {
+                    try await database.query("SELECT beat FROM heartbeat")[0].int(0) == beat
+                }
                 _ = try await database.query("ALTER SYSTEM SET primary_conninfo = ''")
                 _ = try await database.query("SELECT pg_reload_conf()")
                 try await eventually("the standby is cut off") {
@@ -98,6 +107,7 @@ struct TimeTravelTests {
                     try await system.reports("went_back", in: "booking-intake")
                 }
                 await database.close()
+                await lock.close()
                 await system.endServices()
             }
         }
@@ -116,6 +126,7 @@ struct TimeTravelTests {
                 let script = #"pg_restore --clean --single-transaction -d "$DATABASE_URL" < dump && echo done || true"#
                 return try await shell.type(script).contains("done")
             }
+            try await system.adoptDatabase()
             try await expectOrder(log, [lost, try await makeEvents("Eva", system)])
             try await system.expectExactStatistics()
             try await eventually("health reports the loss") {
