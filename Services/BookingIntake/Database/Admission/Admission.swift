@@ -64,7 +64,8 @@ final class Admission: Sendable {
                 if known.isOutdated(by: own) { try await memory.append(KnownDatabase(own, after: known)) }
             } catch let error as DependencyUnavailable {
                 // Sales continue without new records, so nothing else would report a damaged stream.
-                if error.reason.contains(ServiceHealth.Database.unreadableRecord) { problem = error.reason }
+                let damage = ServiceHealth.Database.unreadableRecord
+                if error.reason.contains(damage) { problem = damage }
                 throw error
             }
         }
