@@ -59,6 +59,7 @@ struct Handlers: Sendable {
             HistoryQueries(database: database).handler, CustomerQueries(database: database).handler,
             Handler(batches: \.queryAlike, AlikeSearch(inbox: inbox).handle),
             Handler(batches: \.mailReported, MailReportRows(database: database).store),
+            OpenErasure.handler(database: database),
         ]
         handlers += Holds(database: database, settings: sale).handlers
         handlers += FlightQueries(database: database).handlers

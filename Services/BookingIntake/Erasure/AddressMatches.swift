@@ -1,90 +1,104 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The bookings that contain an e-mail address, classified by how an erasure treats them.
+/// The bookings that an erasure concerns, classified by how it treats them.
 struct AddressMatches {
-    /// The decided bookings that currently have the address, and the bookings that they have replaced. All personal
-    /// data is erased.
+    /// The person's decided bookings, and the bookings that they have replaced. All personal data is erased.
     var current: [StoredBooking] = []
-    /// The confirmed bookings with the address whose flights have not departed. With `force`, they are also among
-    /// ``current``.
+    /// The person's confirmed bookings whose flights have not departed. With `force`, they are also among ``current``.
     var upcoming: [StoredBooking] = []
     /// The bookings that had the address before a change. They belong to another person, so only the former address is
     /// erased.
     var former: [StoredBooking] = []
-    /// The pending bookings with the address, which cannot be erased yet.
+    /// The person's pending bookings, which cannot be erased yet.
     var pending: [StoredBooking] = []
     /// The address in each combination of upper and lower case in which it is stored.
     var caseVariants: [String] = []
+    /// What the bookings in ``current`` lead to.
+    var traces: [PassengerTrace] = []
 
     /// The matching bookings that have an outcome.
     var decided: [StoredBooking] { current + upcoming + former }
 }
 
 extension AddressMatches {
-    /// Finds the address of a command in some bookings. Unless the command is a preview, the matching groups are
-    /// locked, and then the bookings.
-    /// - Parameter scope: what follows a booking number in the condition that selects the bookings.
+    /// Finds the person of a command in some bookings. Unless the command is a preview, the matching groups are locked,
+    /// and then the bookings.
+    /// - Parameters:
+    ///   - scope: what follows a booking number in the condition that selects the bookings.
+    ///   - known: the numbers of the bookings that are the person's regardless of their addresses.
     static func find(
-        _ command: CustomerForget, whereNumber scope: PostgresStatement, at now: Timestamp,
+        _ command: CustomerForget, whereNumber scope: PostgresStatement, known: Set<Int>, at now: Timestamp,
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> AddressMatches {
-        let address = ErasedAddress(command.email)
-        var numbers: Set<Int> = []
+        let address = command.address.map(ErasedAddress.init)
+        var mentioning: Set<Int> = []
         var caseVariants: Set<StoredKey> = []
-        for row in try connection.run(candidates(for: address, whereNumber: scope)) {
-            guard let email = try row.optionalString("address"), address.matches(email) else { continue }
-            numbers.insert(try row.int("number"))
-            caseVariants.insert(StoredKey(email))
-        }
-        var matches = AddressMatches(caseVariants: caseVariants.map(\.text))
-        let found = try matchingBookings(
-            Array(numbers) + predecessors(of: numbers, on: connection),
-            isLocking: command.preview != true, on: connection)
-        matches.upcoming = found.filter {
-            address.matches($0.email) && $0.status == .confirmed && ($0.departsAt ?? now) > now
-        }
-        let kept = command.force == true ? [] : Set(matches.upcoming.map(\.number))
-        // A replacement has a higher number than the booking that it replaces, so one pass in reverse order follows
-        // each chain of exchanges.
-        var idsToErase: Set<String?> = []
-        for booking in found.reversed() where booking.status != .pending && !kept.contains(booking.number) {
-            if address.matches(booking.email) || idsToErase.contains(booking.replacedBy) {
-                idsToErase.insert(booking.requestID)
+        if let address {
+            for row in try connection.run(candidates(for: address, whereNumber: scope)) {
+                guard let email = try row.optionalString("address"), address.matches(email) else { continue }
+                mentioning.insert(try row.int("number"))
+                caseVariants.insert(StoredKey(email))
             }
         }
-        for booking in found where !kept.contains(booking.number) {
-            if idsToErase.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
-                matches.current.append(booking)
-            } else if !numbers.contains(booking.number) {
-                continue
-            } else if !address.matches(booking.email) {
-                matches.former.append(booking)
-            } else if booking.status == .pending {
-                matches.pending.append(booking)
-            } else {
-                matches.current.append(booking)
-            }
+        let isLocking = command.preview != true
+        var found = try bookingsWithPredecessors(mentioning.union(known), isLocking: isLocking, on: connection)
+        var own = known.union(found.filter { address?.matches($0.email) == true }.map(\.number))
+        var matches = AddressMatches(found, own: own, mentioning: mentioning, isForced: command.force == true, at: now)
+        var traces = try PassengerTrace.follow(matches.current, own: own, of: command, on: connection)
+        let legs = Set(traces.flatMap(\.legs))
+        if !legs.isEmpty {
+            own.formUnion(legs)
+            found = try bookingsWithPredecessors(mentioning.union(own), isLocking: isLocking, on: connection)
+            matches = AddressMatches(found, own: own, mentioning: mentioning, isForced: command.force == true, at: now)
+            let traced = Set(traces.map(\.booking.number))
+            traces += try PassengerTrace.read(matches.current.filter { !traced.contains($0.number) }, on: connection)
         }
+        matches.caseVariants = caseVariants.map(\.text)
+        matches.traces = traces
         return matches
     }
 
-    /// The request ids of the bookings that were erased before, and that share a group with a booking in ``current`` or
-    /// were replaced by one. A message about the trip may mention them.
-    func erasedRelatives(on connection: isolated PostgresConnection) throws(PostgresError) -> [String] {
+    /// Classifies bookings.
+    /// - Parameters:
+    ///   - found: ordered by number.
+    ///   - own: the numbers of the person's bookings.
+    ///   - mentioning: the numbers of the bookings that have or had the address.
+    private init(_ found: [StoredBooking], own: Set<Int>, mentioning: Set<Int>, isForced: Bool, at now: Timestamp) {
+        let live = found.filter { !$0.isErased }
+        upcoming = live.filter { own.contains($0.number) && $0.status == .confirmed && ($0.departsAt ?? now) > now }
+        pending = live.filter { own.contains($0.number) && $0.status == .pending }
+        let kept = Set((pending + (isForced ? [] : upcoming)).map(\.number))
+        // A replacement has a higher number than the booking that it replaces, so one pass in reverse order follows
+        // each chain of exchanges.
+        var idsToErase: Set<String?> = []
+        for booking in found.reversed() where !kept.contains(booking.number) {
+            if own.contains(booking.number) || idsToErase.contains(booking.replacedBy) {
+                idsToErase.insert(booking.requestID)
+            }
+        }
+        current = live.filter { idsToErase.contains($0.requestID) }
+        former = found.filter {
+            mentioning.contains($0.number) && !own.contains($0.number) && !idsToErase.contains($0.requestID)
+        }
+    }
+
+    /// The bookings that were erased before, and that share a group with a booking in ``current`` or were replaced by
+    /// one. A message about the trip may mention them.
+    func erasedRelatives(on connection: isolated PostgresConnection) throws(PostgresError) -> [StoredBooking] {
         if current.isEmpty { return [] }
         let members = try GroupRows.members(ofGroups: Array(Set(current.compactMap(\.groupID))), on: connection)
         let replaced = try BookingRows.select(
             where: "request_id = ANY(\(current.compactMap(\.replaces))::text[])", on: connection)
-        return Set((members.values.joined() + replaced).filter(\.isErased).map(\.requestID)).sorted()
+        return (members.values.joined() + replaced).filter(\.isErased)
     }
 
-    /// The numbers of the bookings that these bookings were requested to replace, directly or indirectly.
-    private static func predecessors(of numbers: Set<Int>, on connection: isolated PostgresConnection)
-        throws(PostgresError) -> [Int]
-    {
+    /// The bookings, and those that they were requested to replace, directly or indirectly; ordered by number.
+    private static func bookingsWithPredecessors(
+        _ numbers: Set<Int>, isLocking: Bool, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> [StoredBooking] {
         if numbers.isEmpty { return [] }
-        return try connection.run(
+        let chains = try connection.run(
             """
             WITH RECURSIVE chain AS (
                 SELECT number, replaces FROM bookings WHERE number = ANY(\(Array(numbers))::bigint[])
@@ -92,14 +106,8 @@ extension AddressMatches {
                     SELECT number, replaces FROM bookings WHERE request_id = c.replaces LIMIT 1) p)
             SELECT number FROM chain
             """
-        ).map { row throws(PostgresError) in try row.int("number") }.filter { !numbers.contains($0) }
-    }
-
-    private static func matchingBookings(_ numbers: [Int], isLocking: Bool, on connection: isolated PostgresConnection)
-        throws(PostgresError) -> [StoredBooking]
-    {
-        if numbers.isEmpty { return [] }
-        let found: PostgresStatement = "number = ANY(\(numbers)::bigint[])"
+        ).map { row throws(PostgresError) in try row.int("number") }
+        let found: PostgresStatement = "number = ANY(\(chains)::bigint[])"
         if isLocking { GroupRows.lock(ofBookingsWhere: found, on: connection) }
         return try BookingRows.select(
             where: "\(found) ORDER BY number \(sql: isLocking ? "FOR UPDATE" : "")", on: connection)

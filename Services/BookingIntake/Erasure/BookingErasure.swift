@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloPostgres
 
 /// The statements that remove a person's data. The caller has locked the affected groups and bookings.
@@ -23,6 +24,7 @@ enum BookingErasure {
                 erased_at = now(), erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
             """)
+        try removeUncheckedTexts(from: bookings.filter { $0.status == .rejected }, on: connection)
         try UndeliveredEvents.removePersonalData(of: bookings.map(\.number), on: connection)
         try connection.run(
             """
@@ -38,6 +40,28 @@ enum BookingErasure {
                 WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field = ANY(\(Edit.personalFields)::text[])))
             """)
         try eraseHashes(of: bookings, on: connection)
+    }
+
+    /// Keeps only those texts of rejected requests that the installation knows, because the sender may have put a name
+    /// into any field, or into the name of a field.
+    private static func removeUncheckedTexts(from bookings: [StoredBooking], on connection: isolated PostgresConnection)
+        throws(PostgresError)
+    {
+        if bookings.isEmpty { return }
+        try connection.run(
+            """
+            UPDATE bookings b SET
+                destination = (SELECT d.destination FROM destinations d WHERE d.destination = b.destination),
+                flight_id = (SELECT f.flight_id FROM flights f WHERE f.flight_id = b.flight_id),
+                problems = (
+                    SELECT jsonb_build_object('problems', jsonb_agg(
+                        CASE WHEN p ->> 'field' = ANY(\(BookingRequest.fieldNames)::text[]) THEN p
+                        ELSE p || '{"field": "body", "problem": "had a problem whose description was erased"}' END
+                        ORDER BY place))
+                    FROM jsonb_array_elements(b.problems -> 'problems') WITH ORDINALITY AS e(p, place)
+                    HAVING count(*) > 0)
+            WHERE number = ANY(\(bookings.map(\.number))::bigint[])
+            """)
     }
 
     /// Removes a former address from bookings, and nothing else.

@@ -9,6 +9,8 @@ import CarameloRuntime
 /// Former addresses are not indexed, because erasures are rare and an index would slow down every booking. The command
 /// therefore scans the bookings in several steps, unless it names them. When it finds a booking, it waits for the
 /// earlier commands about that booking. A preview takes the same steps, but changes nothing.
+///
+/// Each step stores its findings in an ``OpenErasure``, from which dead-letter and any repeated command then work.
 struct CustomerForgetCommand: OrderedCommand {
     static let route = RouteTable.routes.customerForget
     private static let commandsPerStep = 2_000
@@ -18,13 +20,13 @@ struct CustomerForgetCommand: OrderedCommand {
 
     var accessSet: AccessSet { AccessSet(writes: [.erasures, .person(email: message.email)], seats: .untouched) }
 
-    private var address: ErasedAddress { ErasedAddress(message.email) }
-
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
-        var progress = try ErasureProgress.load(of: received, on: connection)
-        // A duplicate of a finished erasure only gets the same reply.
+        let stored = try ErasureProgress.load(of: received, on: connection)
+        let decision = OpenErasure(key: stored.key, command: message)
+        var progress = stored.progress
+        // A duplicate of a finished erasure only repeats its decision.
         if progress.isFinished != true {
             // The inbox is scanned first. Otherwise a queued change could write the address to a booking that has
             // already been scanned.
@@ -34,19 +36,28 @@ struct CustomerForgetCommand: OrderedCommand {
             if progress.lastCommand == nil {
                 let interruption =
                     if let ids = message.requestIDs {
-                        try eraseSelection(ids, &progress, at: work.state.now, on: connection)
+                        try eraseSelection(ids, &progress, decision, at: work.state.now, on: connection)
                     } else {
-                        try scanBookings(&progress, at: work.state.now, on: connection)
+                        try scanBookings(&progress, decision, at: work.state.now, on: connection)
                     }
                 if let interruption { return interruption }
             }
+            if progress.isFinished == true {
+                try decision.takeOverEarlier(on: connection)
+                progress.decidedAt = .now
+            }
             if !received.isPreview { try record(progress, on: connection) }
         }
-        try ErasureProgress.store(progress, of: received, on: connection)
-        guard progress.isFinished == true else { return .continues }
         var result = CommandResult()
-        result.erasure = progress.message(for: message, by: received.author)
-        return .done(result)
+        if progress.isFinished == true {
+            var erasure = progress.message(for: message, by: received.author)
+            erasure.erasure = stored.key
+            erasure.purged = stored.purged
+            if stored.purged == nil { try decision.describe(in: &erasure, on: connection) }
+            result.erasure = erasure
+        }
+        try ErasureProgress.store(progress, of: received, key: stored.key, on: connection)
+        return result.erasure == nil ? .continues : .done(result)
     }
 
     /// Scans the next range of the inbox for earlier commands that will write the address to a booking. If such a
@@ -56,7 +67,10 @@ struct CustomerForgetCommand: OrderedCommand {
     private func scanInbox(
         _ progress: inout ErasureProgress, _ parser: CommandParser, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Int? {
-        guard let start = progress.lastCommand else { return nil }
+        guard let start = progress.lastCommand, let address = message.address.map(ErasedAddress.init) else {
+            progress.lastCommand = nil
+            return nil
+        }
         let rows = try connection.run(
             """
             SELECT \(InboxEntry.columns) FROM inbox i
@@ -64,7 +78,6 @@ struct CustomerForgetCommand: OrderedCommand {
             ORDER BY number LIMIT \(constant: Self.commandsPerStep)
             """)
         let entries = try rows.map { row throws(PostgresError) in try InboxEntry(row) }
-        let address = address
         for entry in entries.reversed() {
             let edits = parser.parse(entry.delivery.withoutReply).valid?.edits ?? []
             let ids = edits.filter { address.matches($0.email) }.map(\.subject)
@@ -82,7 +95,8 @@ struct CustomerForgetCommand: OrderedCommand {
     /// Erases the address in the next range of bookings.
     /// - Returns: nil unless the command must wait.
     private func scanBookings(
-        _ progress: inout ErasureProgress, at now: Timestamp, on connection: isolated PostgresConnection
+        _ progress: inout ErasureProgress, _ decision: OpenErasure, at now: Timestamp,
+        on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Execution? {
         let last = try connection.run(BookingNumbers.last)[0].int("number")
         let first =
@@ -90,30 +104,34 @@ struct CustomerForgetCommand: OrderedCommand {
         let end = min(last, first - 1 + Self.bookingsPerStep)
         let bounds = (PostgresBinding(.int(progress.lastBooking + 1)), PostgresBinding(.int(end)))
         let found = try AddressMatches.find(
-            message, whereNumber: "BETWEEN \(bounds.0)::bigint AND \(bounds.1)::bigint", at: now, on: connection)
+            message, whereNumber: "BETWEEN \(bounds.0)::bigint AND \(bounds.1)::bigint",
+            known: end == last ? decision.earlierLegs(of: nil, on: connection) : [], at: now, on: connection)
         if let wait = try wait(forCommandsAbout: found.decided, on: connection) { return wait }
         progress.lastBooking = end
         progress.isFinished = end == last
-        try erase(found, &progress, on: connection)
+        try erase(found, &progress, decision, on: connection)
         return nil
     }
 
-    /// Erases the address in the bookings that the command names. A booking that is already erased is accepted, so that
-    /// the command can be repeated.
+    /// Erases the bookings that the command names. A booking that is already erased is accepted, so that the command can
+    /// be repeated.
     /// - Returns: nil unless the command must wait or is refused.
     private func eraseSelection(
-        _ ids: [String], _ progress: inout ErasureProgress, at now: Timestamp,
+        _ ids: [String], _ progress: inout ErasureProgress, _ decision: OpenErasure, at now: Timestamp,
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Execution? {
         let named = try BookingRows.select(where: "request_id = ANY(\(ids)::text[])", on: connection)
-        let numbers = PostgresBinding(.ints(named.map(\.number)))
+        let numbers = named.map(\.number)
+        let known = try decision.earlierLegs(of: numbers, on: connection).union(message.address == nil ? numbers : [])
         let found = try AddressMatches.find(
-            message, whereNumber: "= ANY(\(numbers)::bigint[])", at: now, on: connection)
+            message, whereNumber: "= ANY(\(PostgresBinding(.ints(numbers)))::bigint[])", known: known, at: now,
+            on: connection)
         if let wait = try wait(forCommandsAbout: found.decided, on: connection) { return wait }
-        let erased = named.filter(\.isErased).map(\.requestID)
-        let valid = Set((found.decided + found.pending).map(\.requestID) + progress.pending.ids + erased)
+        let erased = named.filter(\.isErased)
+        let valid = Set((found.decided + found.pending + erased).map(\.requestID) + progress.pending.ids)
         if let id = ids.first(where: { !valid.contains($0) }) {
-            return .reply(.failed(.notFound, "no booking \(id) has this address"))
+            let detail = message.address == nil ? "there is no booking \(id)" : "no booking \(id) has this address"
+            return .reply(.failed(.notFound, detail))
         }
         let matched = (found.decided + found.pending).map(\.number)
         let others = try connection.run(
@@ -124,8 +142,8 @@ struct CustomerForgetCommand: OrderedCommand {
             """)
         progress.isAddressShared = !others.isEmpty
         progress.isFinished = true
-        progress.add(erasedBefore: erased)
-        try erase(found, &progress, on: connection)
+        try decision.add(erasedBefore: erased, on: connection)
+        try erase(found, &progress, decision, on: connection)
         return nil
     }
 
@@ -140,9 +158,11 @@ struct CustomerForgetCommand: OrderedCommand {
     }
 
     private func erase(
-        _ found: AddressMatches, _ progress: inout ErasureProgress, on connection: isolated PostgresConnection
+        _ found: AddressMatches, _ progress: inout ErasureProgress, _ decision: OpenErasure,
+        on connection: isolated PostgresConnection
     ) throws(PostgresError) {
-        progress.add(erasedBefore: try found.erasedRelatives(on: connection))
+        try decision.add(found.traces, on: connection)
+        try decision.add(erasedBefore: found.erasedRelatives(on: connection), on: connection)
         progress.add(emptied: found.current.map(\.requestID))
         progress.pending.add(found.pending.map(\.requestID))
         progress.upcoming.add(found.upcoming.map(\.requestID))
@@ -158,7 +178,9 @@ struct CustomerForgetCommand: OrderedCommand {
             ON CONFLICT (command) DO UPDATE SET bookings = excluded.bookings, up_to = excluded.up_to
             """)
         let keepsUpcoming = message.force != true && !progress.upcoming.ids.isEmpty
-        guard progress.isFinished == true, !keepsUpcoming, progress.isAddressShared != true else { return }
+        guard progress.isFinished == true, !keepsUpcoming, progress.isAddressShared != true,
+            let address = message.address.map(ErasedAddress.init)
+        else { return }
         // A booking that an earlier step left as pending may be confirmed now. Its points stay until it is erased.
         let remaining = try BookingRows.select(
             where: "request_id = ANY(\(progress.pending.ids)::text[])", on: connection)

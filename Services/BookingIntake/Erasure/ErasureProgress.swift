@@ -5,13 +5,13 @@ import CarameloRuntime
 /// The progress and findings of a `customer.forget`, stored as JSON between its steps.
 ///
 /// A sender publishes the command repeatedly until it gets a reply. All copies share one row of the table `erasures`,
-/// so the bookings are scanned once, and each copy gets the same reply.
+/// so the bookings are scanned once, and each copy gets the same reply. ``OpenErasure`` has the erased bookings.
 struct ErasureProgress: Codable {
     /// A bounded list of distinct request ids.
     struct List: Codable {
         /// Exceeds the number of ids in dead-letter's reply, so that dead-letter can tell when the list is truncated.
         /// Two full lists still fit into a message.
-        private static let limit = 250
+        static let limit = 250
 
         private(set) var ids: [String] = []
 
@@ -39,25 +39,20 @@ struct ErasureProgress: Codable {
     /// release 0.4 did not store them.
     private(set) var emptied: [String]?
     var isFinished: Bool?
-    /// The request ids of related bookings that were erased before.
-    private(set) var erasedBefore: [String]?
+    /// The request ids of related bookings that were erased before, if release 2.0 has executed a step.
+    private var erasedBefore: [String]?
+    /// When the last step was taken, by the clock that also dates booking-intake's dead letters.
+    var decidedAt: Timestamp?
     /// Whether bookings outside the command's `request_ids` have the address.
     var isAddressShared: Bool?
 
-    /// The space that remains for ``emptied`` and ``erasedBefore`` in a message with both other lists.
+    /// The space that remains for ``emptied`` in a reply with all other lists.
     private static let maxEmptiedBytes = 21_000
-    private static let maxErasedBeforeBytes = 5_000
 
-    /// Counts erased bookings. Only the most recent ids are kept, because these bookings are the most likely to have
-    /// dead letters.
+    /// Counts erased bookings, and keeps the most recent ids for the reply.
     mutating func add(emptied ids: [String]) {
         bookings += ids.count
         emptied = Self.last(of: (emptied ?? []) + ids, bytes: Self.maxEmptiedBytes)
-    }
-
-    mutating func add(erasedBefore ids: [String]) {
-        let new = ids.filter { emptied?.contains($0) != true }
-        if !new.isEmpty { erasedBefore = Self.last(of: (erasedBefore ?? []) + new, bytes: Self.maxErasedBeforeBytes) }
     }
 
     /// The message with which dead-letter continues a finished erasure.
@@ -71,7 +66,9 @@ struct ErasureProgress: Codable {
         message.isPreview = command.preview
         message.isForced = command.force
         let keepsUnlisted = pending.isFull || upcoming.isFull && command.force != true
-        message.isAddressShared = isAddressShared == true || keepsUnlisted ? true : nil
+        // Even if no other booking has the address, a dead letter may be another customer's order.
+        message.isAddressShared = command.requestIDs != nil || keepsUnlisted ? true : nil
+        message.decidedAt = decidedAt
         return message
     }
 
@@ -85,30 +82,43 @@ struct ErasureProgress: Codable {
 }
 
 extension ErasureProgress {
+    /// Loads the row of a command.
+    /// - Returns: the progress, the key of the row, and the number of purged dead letters if the erasure is complete.
     static func load(of received: Received<CustomerForget>, on connection: isolated PostgresConnection)
-        throws(PostgresError) -> ErasureProgress
+        throws(PostgresError) -> (progress: ErasureProgress, key: String, purged: Int?)
     {
-        let json = try connection.run("SELECT progress FROM erasures WHERE command = \(received.key)").first?.string(
-            "progress")
-        let stored = json.flatMap { try? JSON.decode(ErasureProgress.self, from: Array($0.utf8)) }
-        return stored ?? ErasureProgress()
+        let identity = received.delivery.identity(with: JSON.encode(received.message))
+        let row = try connection.run(
+            """
+            SELECT key, progress, purged, \(milliseconds: "at") AS at_ms
+            FROM md5(\(identity)::text) AS key LEFT JOIN erasures ON command = key::uuid
+            """)[0]
+        let stored = try row.optionalString("progress").flatMap {
+            try? JSON.decode(ErasureProgress.self, from: Array($0.utf8))
+        }
+        var progress = stored ?? ErasureProgress()
+        // Release 2.0 stores no time of the decision.
+        if progress.isFinished == true, progress.decidedAt == nil { progress.decidedAt = try row.time("at_ms") }
+        return (progress, try row.string("key"), try row.optionalInt("purged"))
     }
 
-    /// Stores the progress. The row of a finished preview is deleted when no copy of the command remains in the inbox.
+    /// Stores the progress. The rows of a finished preview are deleted when no copy of the command remains in the inbox.
     /// The row of a real erasure is kept for a sender that has missed the reply.
     static func store(
-        _ progress: ErasureProgress, of received: Received<CustomerForget>, on connection: isolated PostgresConnection
+        _ progress: ErasureProgress, of received: Received<CustomerForget>, key: String,
+        on connection: isolated PostgresConnection
     ) throws(PostgresError) {
         if progress.isFinished == true, received.isPreview,
             try !hasCopy(ofCommand: received.delivery.id, on: connection)
         {
-            try connection.run("DELETE FROM erasures WHERE command = \(received.key)")
+            try connection.run("DELETE FROM erasures WHERE command = \(key)::uuid")
+            try connection.run("DELETE FROM open_erasures WHERE command = \(key)::uuid")
             return
         }
         let json = String(decoding: JSON.encode(progress), as: UTF8.self)
         try connection.run(
             """
-            INSERT INTO erasures (command, progress) VALUES (\(received.key), \(json))
+            INSERT INTO erasures (command, progress) VALUES (\(key)::uuid, \(json))
             ON CONFLICT (command) DO UPDATE SET progress = excluded.progress, at = now()
             WHERE erasures.progress <> excluded.progress
             """)
@@ -131,10 +141,6 @@ extension ErasureProgress {
     /// the command cannot erase the bookings that the person has made since.
     static func deleteExpired(in database: Database) async throws {
         try await database.run("DELETE FROM erasures WHERE at < now() - interval '30 days'")
+        try await OpenErasure.deleteUnused(in: database)
     }
-}
-
-extension Received<CustomerForget> {
-    /// The `uuid` that all copies of the command share.
-    fileprivate var key: PostgresStatement { "md5(\(delivery.identity(with: JSON.encode(message)))::text)::uuid" }
 }

@@ -9,7 +9,7 @@ enum UndeliveredEvents {
     ]
     private static let isAboutCustomer: PostgresStatement = "body::jsonb -> 'status' IS NULL"
 
-    /// Removes all personal fields.
+    /// Removes all personal fields, and the texts that the erasure has removed from a rejected booking.
     static func removePersonalData(of numbers: [Int], on connection: isolated PostgresConnection) throws(PostgresError)
     {
         if numbers.isEmpty { return }
@@ -22,6 +22,14 @@ enum UndeliveredEvents {
                 WHERE \(ofBookings) AND \(event) IS NOT NULL
                 """)
         }
+        try connection.run(
+            """
+            UPDATE refused_events SET body = (
+                SELECT (body::jsonb - CASE WHEN b.destination IS NULL THEN 'destination' ELSE '' END
+                    - CASE WHEN b.flight_id IS NULL THEN 'flight_id' ELSE '' END || coalesce(b.problems, '{}'))::text
+                FROM bookings b WHERE b.number = booking_number)
+            WHERE \(ofBookings) AND body::jsonb ->> 'status' = 'rejected'
+            """)
     }
 
     /// Removes a former address. Where an event needs an address, the event gets the booking's current address instead.

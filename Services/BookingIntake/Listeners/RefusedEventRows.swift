@@ -135,7 +135,7 @@ extension RefusedEvent {
     /// The number of the event's booking, if the event has personal data.
     fileprivate var bookingNumberIfPersonal: Int? {
         guard let fields = try? JSON.object(Array(body.utf8)),
-            PassengerField.personal.contains(where: { fields[$0.name] != nil })
+            PassengerField.personal.contains(where: { fields[$0.name] != nil }) || fields["problems"] != nil
         else { return nil }
         return fields["booking_number"]?.integer.map(Int.init)
     }

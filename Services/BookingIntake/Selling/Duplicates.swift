@@ -83,6 +83,7 @@ extension ReceivedRequest: BookingSource {
         guard booking.wasRequested(name: contents.passengerName, age: contents.passengerAge, to: contents.destination),
             booking.hasPet == contents.hasPet, booking.hasPromotion == contents.hasPromotion,
             haveSameBytes(booking.originalDetails.flightID, contents.flightID)
+                || booking.mayHaveLostTexts && booking.flightID == nil
         else { return false }
         return invalidFields == Self.hashedFields(in: problems)
     }
@@ -127,11 +128,15 @@ extension BookingRecord: BookingSource {
 extension StoredBooking {
     fileprivate var hasErasedHash: Bool { request.contentHash == Self.erasedHash }
 
+    /// Whether an erasure may have removed an unregistered destination or flight.
+    fileprivate var mayHaveLostTexts: Bool { booking.isErased && booking.status == .rejected }
+
     /// Whether the booking was requested with these values. An erased or missing name matches any name.
     fileprivate func wasRequested(name: String?, age: Int?, to destination: String?) -> Bool {
         let requestedName = originalDetails.passengerName
         let matchesName = requestedName == nil || haveSameBytes(requestedName, name)
-        return matchesName && booking.passengerAge == age && booking.destination == destination
+        let matchesDestination = booking.destination == destination || mayHaveLostTexts && booking.destination == nil
+        return matchesName && booking.passengerAge == age && matchesDestination
     }
 }
 

@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Performs the last step of `customer.forget`: runs a ``LetterErasure``, and sends the reply.
+/// Performs the last step of `customer.forget`: runs a ``LetterErasure``, reports its completion to
+/// booking-intake, and sends the reply.
 ///
 /// A search reads the whole store, so it runs in the background on its own connection and does not delay other
 /// operations. If the process exits during a search, no reply is sent and the sender repeats the command. An erasure
@@ -36,7 +37,7 @@ final class ErasureSearch: Sendable {
 
     /// Handles an erasure from the durable queue, to which the message returns until its search is complete.
     func handle(durable delivery: Delivery) throws -> Disposition {
-        let erasure = try JSON.decode(CustomerForgotten.self, from: delivery.body)
+        let erasure = try CustomerForgotten.read(delivery.body)
         let id = delivery.message.messageID
         return isComplete.withLock { isComplete in
             if isComplete[id] == true {
@@ -57,7 +58,7 @@ final class ErasureSearch: Sendable {
     }
 
     /// Returns the background job that runs the searches. Each arriving request wakes the job.
-    func job(_ broker: some StoreBroker) -> BackgroundJob {
+    func job(_ broker: BrokerAccess) -> BackgroundJob {
         let idleInterval = Duration.seconds(60)
         return BackgroundJob("erasure search", retryDelay: idleInterval, wokenBy: arrivals) {
             await self.completeWaiting(broker)
@@ -65,9 +66,15 @@ final class ErasureSearch: Sendable {
         }
     }
 
-    private func completeWaiting(_ broker: some StoreBroker) async {
+    private func completeWaiting(_ broker: BrokerAccess) async {
         while let requests = takeNext() {
-            let reply = try? await letters.complete(requests[0].erasure)
+            let reply = try? await letters.complete(requests[0].erasure, broker)
+            CrashPoints.pass("purged:erasure")
+            // The report comes first, because nobody repeats a command that has succeeded.
+            if let completion = reply?.completion {
+                try? await broker.publish([Self.report(completion, causedBy: requests[0].delivery)])
+                CrashPoints.pass("reported:erasure")
+            }
             if Task.isCancelled { return }
             var dispositions: [(Delivery, Disposition)] = []
             for (_, delivery) in requests {
@@ -94,6 +101,15 @@ final class ErasureSearch: Sendable {
             waiting.removeAll(where: isSame)
             return requests
         }
+    }
+
+    /// The report goes directly to its queue, so that a listener's full queue cannot refuse it.
+    private static func report(_ completion: ErasureCompleted, causedBy delivery: Delivery) -> OutgoingMessage {
+        let key = RoutingKey.erasureCompleted
+        var message = OutgoingMessage.between(services: key, completion, causedBy: delivery).message
+        message.headers[FailureHeader.exchange] = .text(Exchange.main)
+        message.headers[FailureHeader.routingKey] = .text(key)
+        return OutgoingMessage(to: "", routingKey: QueueName.mails, message: message)
     }
 
     private static func reply(_ body: some Encodable, to delivery: Delivery) -> Disposition {

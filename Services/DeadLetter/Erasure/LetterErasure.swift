@@ -8,16 +8,30 @@ struct LetterErasure: Sendable {
     let fetcher: RecordFetcher
 
     private struct CompactionPending: Error {}
+    private struct LettersWaiting: Error {}
 
     /// How long each step waits while the store is unavailable, for example during a compaction.
     private static let storeTimeout = Duration.seconds(120)
 
-    func complete(_ erasure: CustomerForgotten) async throws -> ErasureReply {
+    func complete(_ erasure: CustomerForgotten, _ broker: BrokerAccess) async throws -> ErasureReply {
+        if let purged = erasure.purged { return ErasureReply(erasure, purged: purged, letters: []) }
+        try await awaitIngestion(broker)
         let (own, others) = try await letters(by: ErasureRules(erasure))
+        CrashPoints.pass("searched:erasure")
         // Release 1.4 does not say whether its erasure is a preview.
         guard let author = erasure.by else { return ErasureReply(erasure, purged: 0, letters: own + others) }
         let replaying = erasure.isPreview == true ? [] : try await purge(own, by: author)
         return ErasureReply(erasure, purged: own.count - replaying.count, letters: replaying + others)
+    }
+
+    /// Waits until the letters in the queue are stored. After an outage of this service, some may be the person's.
+    private func awaitIngestion(_ broker: BrokerAccess) async throws {
+        try await retryingWhileUnavailable {
+            if await !broker.isIdle(QueueName.deadLetters) {
+                throw DependencyUnavailable("the store", LettersWaiting())
+            }
+        }
+        _ = await broker.flush(QueueName.deadLetters)
     }
 
     /// Purges letters, and waits until a compaction has removed them from the store.
@@ -46,7 +60,9 @@ struct LetterErasure: Sendable {
             }
             for letter in letters {
                 let versions = letter.records.compactMap { messages[$0] }
-                switch rules.verdict(on: versions, texts: letter.texts, routingKey: letter.routingKey) {
+                let verdict = rules.verdict(
+                    on: versions, texts: letter.texts, routingKey: letter.routingKey, failedAt: letter.failedAt)
+                switch verdict {
                 case .purge where !letter.isReplaying: own.append(letter.id)
                 case .purge, .report: others.append(letter.id)
                 case .ignore: break

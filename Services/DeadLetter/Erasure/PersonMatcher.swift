@@ -6,6 +6,8 @@ import CarameloContract
 struct PersonMatcher: Sendable {
     private let address: [UInt8]
     private let bookings: BookingMentions
+    private let hashes: Set<AddressHash>
+    private let shapes: Set<AddressHash.Shape>
     /// The length of the shortest text that can match.
     private let minLength: Int
 
@@ -14,10 +16,14 @@ struct PersonMatcher: Sendable {
     /// The maximum number of bytes to search in all layers of one value, which limits the cost of a compression bomb.
     private static let maxBytes = 32 << 20
 
-    init(_ email: String, bookings requestIDs: [String] = []) {
+    /// - Parameter hashes: further addresses to search for.
+    init(_ email: String, bookings requestIDs: [String] = [], hashes: [AddressHash] = []) {
         address = Array(email.lowercased().utf8)
         bookings = BookingMentions(of: requestIDs)
-        minLength = requestIDs.map { "requestid=\($0)".utf8.count }.reduce(email.isEmpty ? .max : address.count, min)
+        self.hashes = Set(hashes)
+        shapes = Set(hashes.compactMap(\.shape))
+        let lengths = requestIDs.map { "requestid=\($0)".utf8.count } + shapes.map { $0.before + 1 + $0.after }
+        minLength = lengths.reduce(email.isEmpty ? .max : address.count, min)
     }
 
     /// Whether the body, a property or a header matches.
@@ -28,7 +34,7 @@ struct PersonMatcher: Sendable {
 
     func occurs(in bytes: [UInt8]) -> Bool {
         anyLayer(of: bytes) { layer in
-            !address.isEmpty && layer.contains(UInt8(ascii: "@")) && hasLiteralAddress(in: layer)
+            !(address.isEmpty && hashes.isEmpty) && layer.contains(UInt8(ascii: "@")) && hasLiteralAddress(in: layer)
                 || bookings.occur(inBody: layer)
         }
     }
@@ -93,16 +99,32 @@ struct PersonMatcher: Sendable {
     /// Whether the complete address occurs in the bytes when they are read as UTF-8, without further decoding.
     private func hasLiteralAddress(in bytes: [UInt8]) -> Bool {
         let text = Array(String(decoding: bytes, as: UTF8.self).lowercased().utf8)
-        return text.indices.contains { text[$0] == address[0] && hasAddress(at: $0, in: text) }
+        return text.indices.contains { index in
+            text[index] == address.first && hasAddress(at: index, in: text)
+                || text[index] == UInt8(ascii: "@") && hasHashedAddress(around: index, in: text)
+        }
+    }
+
+    /// Whether the `@` at an index of a text in lower case belongs to one of the hashed addresses.
+    private func hasHashedAddress(around index: Int, in text: [UInt8]) -> Bool {
+        shapes.contains { shape in
+            guard index >= shape.before, index + shape.after < text.count else { return false }
+            let range = index - shape.before..<index + shape.after + 1
+            return hashes.contains(AddressHash(lowercase: text[range])) && Self.isWhole(range, in: text)
+        }
     }
 
     /// Whether the complete address begins at an index of a text in lower case.
     private func hasAddress(at start: Int, in text: [UInt8]) -> Bool {
-        guard start >= 0, text[start...].starts(with: address) else { return false }
+        guard start >= 0, !address.isEmpty, text[start...].starts(with: address) else { return false }
+        return Self.isWhole(start..<start + address.count, in: text)
+    }
+
+    private static func isWhole(_ range: Range<Int>, in text: [UInt8]) -> Bool {
         // Two scalars have at most 8 bytes.
-        let before = String(decoding: text[..<start].suffix(8), as: UTF8.self).unicodeScalars
-        let after = String(decoding: text[(start + address.count)...].prefix(8), as: UTF8.self).unicodeScalars
-        return Self.isWhole(between: Array(before.reversed()), and: Array(after))
+        let before = String(decoding: text[..<range.lowerBound].suffix(8), as: UTF8.self).unicodeScalars
+        let after = String(decoding: text[range.upperBound...].prefix(8), as: UTF8.self).unicodeScalars
+        return isWhole(between: Array(before.reversed()), and: Array(after))
     }
 
     /// Whether a match is a complete address instead of a part of a longer address. `before` and `after` are the

@@ -5,6 +5,8 @@ extension StoreState {
     struct Versions: Sendable {
         let id: LetterID
         let routingKey: String
+        /// When the message first failed.
+        let failedAt: Timestamp
         /// Whether the letter is being replayed, and therefore cannot be purged.
         let isReplaying: Bool
         /// The log positions of the letter's first and latest deliveries and of all its edits, including undone edits.
@@ -33,7 +35,8 @@ extension StoreState {
             let line = line(index)
             found.append(
                 Versions(
-                    id: entry.id, routingKey: line.routingKey, isReplaying: entry.status == .replaying,
+                    id: entry.id, routingKey: line.routingKey, failedAt: entry.firstAt,
+                    isReplaying: entry.status == .replaying,
                     records: Set([entry.original, entry.message, entry.bodyRecord] + edits.map(\.record)),
                     texts: [line.detail, line.firstError ?? ""] + history.compactMap(\.reason)))
             size += Int(entry.originalSize) + Int(entry.bodySize) + edits.reduce(0) { $0 + Int($1.size) }

@@ -36,6 +36,9 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     /// For `customer.forget`, the request ids of the pending bookings, which were not erased. Send the command again
     /// later.
     public package(set) var pending: [String]?
+    /// For `customer.forget`, the request ids of the bookings that were not erased, but have an erased passenger's name
+    /// and former address; nil if there are none.
+    public package(set) var related: [String]?
     /// True if nothing changed, because the same command had already been applied; otherwise nil.
     public private(set) var repeated: Bool?
     /// The fields that a change has skipped, because later commands had already set them; nil if there are none.
@@ -97,7 +100,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     private enum CodingKeys: String, CodingKey {
         case ok, superseded, code
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
-        case purged, revision
+        case purged, related, revision
         case requestIDs = "request_ids"
         case seatsHeld = "seats_held"
         case replacedBy = "replaced_by"

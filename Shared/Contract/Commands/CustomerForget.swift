@@ -3,7 +3,8 @@
 /// It removes the names, e-mail addresses, phone numbers and comments from the person's bookings that have an outcome,
 /// and purges the person's dead letters. The statistics do not change.
 public struct CustomerForget: TableMessage {
-    /// The e-mail address that identifies the person.
+    /// The e-mail address that identifies the person. If it is empty, the bookings in ``requestIDs`` are erased
+    /// regardless of their addresses.
     public var email = ""
     /// The request ids of up to 200 bookings to which the erasure is limited; nil for all bookings with the address.
     /// Set it if several people share the address, as the customers of a travel agency do.
@@ -14,7 +15,7 @@ public struct CustomerForget: TableMessage {
     /// the field `dry_run`.
     public var preview: Bool?
 
-    /// Creates an empty command. Set ``email`` before you send it.
+    /// Creates an empty command. Set ``email``, ``requestIDs`` or both before you send it.
     public init() {}
 
     /// Creates a command that erases the data of the person with this e-mail address.
@@ -26,47 +27,28 @@ public struct CustomerForget: TableMessage {
         self.preview = preview
     }
 
+    /// ``email``, or nil if the command has no address.
+    package var address: String? {
+        get { email.isEmpty ? nil : email }
+        set { email = newValue ?? "" }
+    }
+
     package static let fields = [
-        MessageField("email", required: \Self.email, Rules.email),
+        MessageField("email", \Self.address, Rules.email),
         MessageField("request_ids", \Self.requestIDs, .distinct(1...200, Rules.requestID)),
         MessageField("force", \Self.force, Rules.flag),
         MessageField("preview", dryRun: \Self.preview),
     ]
-}
 
-/// The message `customer.forgotten`, from booking-intake to dead-letter. It reports an erasure, so that dead-letter can
-/// purge the person's dead letters and reply to `customer.forget`.
-package struct CustomerForgotten: Codable, Sendable, Equatable {
-    /// The e-mail address to search for in the dead letters.
-    package let email: String
-    /// The number of erased bookings.
-    package let bookings: Int
-    /// The request ids of the confirmed bookings whose flights have not departed.
-    package var upcoming: [String]?
-    /// The request ids of the person's pending bookings, which were not erased.
-    package var pending: [String]?
-    /// The request ids of the erased bookings; only the newest if not all ids fit into the message.
-    package var emptied: [String]?
-    /// The request ids of some bookings that were erased before, and that the person's dead letters may mention.
-    package var erasedBefore: [String]?
-    /// The sender of the command; nil if release 1.4 has executed it, in which case no dead letter is purged.
-    package var by: String?
-    package var isPreview: Bool?
-    /// Whether the ``upcoming`` bookings were erased too.
-    package var isForced: Bool?
-    /// Whether bookings that are in none of these lists keep the address.
-    package var isAddressShared: Bool?
-
-    package init(email: String, bookings: Int) {
-        self.email = email
-        self.bookings = bookings
-    }
-
-    private enum CodingKeys: String, CodingKey {
-        case email, bookings, upcoming, pending, emptied, by
-        case erasedBefore = "erased_before"
-        case isPreview = "preview"
-        case isForced = "force"
-        case isAddressShared = "shared_address"
+    /// Parses and validates a message body.
+    /// - Throws: ``CommandError`` if a field is invalid, or if the command has neither an address nor request ids.
+    package static func read(_ body: [UInt8]) throws(CommandError) -> CustomerForget {
+        var fields = try Fields.of(body, named: fieldNames)
+        let command = CustomerForget(&fields)
+        // This is reported beside unknown fields too, because an envelope is recognised by the fields that it lacks.
+        if command.address == nil, command.requestIDs == nil, fields.problems.isEmpty {
+            fields.report("email", "is missing", .missing)
+        }
+        return try fields.result(command)
     }
 }

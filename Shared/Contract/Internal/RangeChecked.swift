@@ -6,7 +6,11 @@ protocol RangeChecked: Decodable {
 
 extension RangeChecked {
     static func decodeInRange(_ body: [UInt8]) throws(Unreadable) -> Self {
-        let message = try JSON.decode(Self.self, from: body)
+        try decodeInRange(body, limit: Contract.maximumBodySize)
+    }
+
+    static func decodeInRange(_ body: [UInt8], limit: Int) throws(Unreadable) -> Self {
+        let message = try JSON.decode(Self.self, from: body, limit: limit)
         guard message.isInRange else { throw Unreadable(.unexpectedFields, "a number is out of range") }
         return message
     }
@@ -35,7 +39,14 @@ extension AlikeQuery: RangeChecked {
 }
 
 extension CustomerForgotten: RangeChecked {
-    var isInRange: Bool { bookings.isPosition }
+    var isInRange: Bool { [bookings, firstBooking ?? 0, purged ?? 0].allSatisfy(\.isPosition) }
+}
+
+extension ErasureCompleted: RangeChecked {
+    var isInRange: Bool {
+        [purged, firstBooking ?? 0].allSatisfy(\.isPosition) && erasure.utf8.count == 32
+            && erasure.utf8.allSatisfy("0123456789abcdef".utf8.contains)
+    }
 }
 
 extension FiguresCheckpoint: RangeChecked {

@@ -7,10 +7,16 @@ package struct InternalRoutes: Sendable {
             summary: "From booking-intake to pricing: a quote without a flight, with the fare and taxes to apply."))
 
     package let customerForgotten = TypedRoute(
-        .command, RoutingKey.customerForgotten, CustomerForgotten.decodeInRange, to: QueueName.letterOperations,
+        .command, RoutingKey.customerForgotten, CustomerForgotten.read, to: QueueName.letterOperations,
         documentation: .init(
             title: "Personal data erased",
             summary: "From booking-intake to dead-letter: purge the person's letters and reply to `customer.forget`."))
+
+    package let erasureCompleted = TypedRoute(
+        .command, RoutingKey.erasureCompleted, ErasureCompleted.decodeInRange, to: QueueName.mails,
+        documentation: .init(
+            title: "Erasure completed",
+            summary: "From dead-letter to booking-intake: none of the person's dead letters remains."))
 
     package let mailRequested = TypedRoute(
         .command, RoutingKey.mailRequested, MailRequest.decodeInRange, to: QueueName.resends,

@@ -24,7 +24,7 @@ package enum QueueName {
     package static let aftersalesQueries = "booking-intake.aftersales-queries"
     /// The queue for `query.find`, `query.history`, `query.sales` and `query.revenue`.
     package static let searches = "booking-intake.searches"
-    /// The queue for `mail.reported`.
+    /// The queue for `mail.reported` and `erasure.completed`.
     package static let mails = "booking-intake.mails"
     /// The queue for `event.refused`.
     package static let refusedEvents = "booking-intake.refused"

@@ -138,6 +138,8 @@ public enum RoutingKey {
     public static let candyReplayed = "candy.replayed"
     /// The internal message with which booking-intake reports an erasure to dead-letter (`CustomerForgotten`).
     public static let customerForgotten = "customer.forgotten"
+    /// The internal message with which dead-letter closes an erasure in booking-intake (``ErasureCompleted``).
+    package static let erasureCompleted = "erasure.completed"
     /// The internal message with which booking-intake asks notifier to send a booking's mail again.
     public static let mailRequested = "mail.requested"
     /// The internal message with which notifier reports delivery results to booking-intake.

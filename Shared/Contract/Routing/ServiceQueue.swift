@@ -43,7 +43,7 @@ package struct ServiceQueue: Sendable {
             "Commands about existing bookings, flight cancellations and erasures, in order."),
         ServiceQueue(QueueName.aftersalesQueries, .query, "Queries about confirmed bookings and their flights."),
         ServiceQueue(QueueName.searches, .query, "Booking searches and history queries."),
-        ServiceQueue(QueueName.mails, .guarded, "The delivery results of mails."),
+        ServiceQueue(QueueName.mails, .guarded, "The results of mails and erasures."),
         ServiceQueue(
             QueueName.refusedEvents, .guarded,
             "Events that a listener's queue has refused, until booking-intake has stored them."),

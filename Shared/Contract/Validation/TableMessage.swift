@@ -8,7 +8,7 @@ package protocol FieldTable: Encodable, Sendable, Equatable {
 
 extension FieldTable {
     /// The JSON names of all fields.
-    static var fieldNames: [String] {
+    package static var fieldNames: [String] {
         // This runs for every message. In a generic context, a key path or `flatMap` would look up type metadata on
         // each call, so a plain loop is used.
         var names: [String] = []

@@ -29,11 +29,12 @@ struct ErasureTests {
             let preview = try await intake.forget("ana@example.com", preview: true)
             #expect(preview.bookings == 2 && preview.pending == [requests[4].id])
             #expect(preview.upcoming == [requests[0].id, requests[3].id])
-            for rows in ["forgotten", "erasures", "bookings WHERE email IS NULL", "customers WHERE bookings <> 3"] {
+            let changed = ["bookings WHERE email IS NULL", "customers WHERE bookings <> 3"]
+            for rows in ["forgotten", "erasures", "open_erasures"] + changed {
                 #expect(try await intake.selectInt("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
             }
             var erasure = try await intake.forget("ana@example.com")
-            erasure.isPreview = true
+            (erasure.isPreview, erasure.erasure, erasure.decidedAt) = (true, preview.erasure, preview.decidedAt)
             #expect(erasure == preview)
             #expect(try await intake.selectInt("SELECT bookings FROM forgotten") == 2)
             #expect(
@@ -78,7 +79,7 @@ struct ErasureTests {
             #expect(try await intake.selectInt("SELECT count(*) FROM customers") == 2)
 
             let last = try await forget(requests[0].id, requests[1].id)
-            #expect(last.bookings == 1 && last.erasedBefore == [requests[0].id] && last.isAddressShared == nil)
+            #expect(last.bookings == 1 && last.erasedBefore == [requests[0].id] && last.isAddressShared == true)
             #expect(try await intake.tables(containing: "agency@") == 0)
         }
     }
@@ -265,7 +266,6 @@ struct ErasureTests {
         progress.pending.add(ids)
         let escaped = String(repeating: "\u{1}", count: 254)
         progress.upcoming.add(ids)
-        progress.add(erasedBefore: ids)
         let person = progress.message(for: CustomerForget(email: escaped), by: ids[0] + " (unverified)")
         #expect(person.isAddressShared == true)
         #expect(progress.bookings == 1_000 && progress.emptied?.last == ids.last)
@@ -284,31 +284,5 @@ struct ErasureTests {
             let again = try await intake.forget("ana@example.com")
             #expect(again.bookings == 1 && again.pending == [])
         }
-    }
-}
-
-extension SampleRequest {
-    fileprivate func moving(to email: String) -> SampleMessage { command("booking.change", #""email": "\#(email)""#) }
-}
-
-extension Intake {
-    /// Erases an address, and returns the result that is sent to dead-letter.
-    fileprivate func forget(_ email: String, preview: Bool? = nil, edit: (inout CustomerForget) -> Void = { _ in })
-        async throws -> CustomerForgotten
-    {
-        var command = CustomerForget(email: email, preview: preview)
-        edit(&command)
-        let disposition = try await handle(SampleMessage("customer.forget", JSON.encode(command)))
-        let sent = try disposition.messages.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
-        return try #require(sent.first, "\(disposition)")
-    }
-
-    /// Counts the tables that have a text in any row, in any letter case.
-    fileprivate func tables(containing text: String) async throws -> Int {
-        try await selectInt(
-            """
-            SELECT count(*) FROM pg_tables WHERE schemaname = 'public'
-                AND query_to_xml('SELECT * FROM ' || tablename, false, false, '')::text ILIKE '%\(text)%'
-            """)
     }
 }

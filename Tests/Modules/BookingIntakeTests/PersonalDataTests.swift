@@ -18,6 +18,8 @@ struct PersonalDataTests {
     ]
     /// These columns can have personal data, and are kept until their command is executed.
     private static let keptUntilExecuted = ["inbox": "body affects result properties"]
+    /// These columns have hashes of addresses, and are kept until the erasure is complete.
+    private static let keptUntilComplete = ["open_erasures": "address addresses"]
     /// These columns have no data of passengers.
     private static let kept = [
         "askers": "reply_to correlation_id",
@@ -75,7 +77,7 @@ struct PersonalDataTests {
     @Test("every text or JSON column is declared as erased or as kept")
     func declared() async throws {
         try await Intake.with { intake in
-            let declared = names(Self.erased, Self.keptUntilExecuted, Self.kept)
+            let declared = names(Self.erased, Self.keptUntilExecuted, Self.keptUntilComplete, Self.kept)
                 .union(PassengerField.all.map { "bookings." + $0.name })
             let mismatches = try await textColumns(intake).symmetricDifference(declared)
             #expect(mismatches.isEmpty, "declare these columns, and make the erasure cover any personal data")

@@ -43,7 +43,9 @@ struct ReplacementTests {
                 SampleMessage("customer.forget", Array(#"{"email": "new@example.com", "force": true}"#.utf8)))
             // A rejected request names the trip for which it was meant.
             let trip = try await intake.trip(TripQuery(requestID: "teo-out2"))
-            #expect(trip.filter { $0.passengerName == nil }.map(\.requestID) == ["ana-out", "ana-out2", "ana-out22"])
+            // Ana's return flight is still under her former address.
+            let erased = trip.filter { $0.passengerName == nil }.map(\.requestID)
+            #expect(erased.sorted() == ["ana-back", "ana-out", "ana-out2", "ana-out22"])
         }
     }
 

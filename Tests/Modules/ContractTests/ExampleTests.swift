@@ -10,7 +10,7 @@ import Testing
     private static let types: [String: any (Codable & Sendable).Type] = [
         "booking.confirmed": BookingOutcome.self, "booking.cancelled": BookingOutcome.self,
         "customer.forget.answer": CommandReply.self, "customer.forgotten": CustomerForgotten.self,
-        "event.refused": RefusedEvent.self,
+        "erasure.completed": ErasureCompleted.self, "event.refused": RefusedEvent.self,
         "mail.reported": MailReports.self, "mail.requested": MailRequest.self,
         "query.find.answer": FoundBookings.self, "query.history.answer": BookingHistory.self,
         "query.health.answer": ServiceHealth.self,

@@ -7,6 +7,8 @@ import Testing
 /// Ana's bookings `a1` and `a0` are erased, and her booking `up` has an upcoming flight. `l1` belongs to Luis.
 @Suite("What an erasure does with a dead letter")
 struct ErasureRuleTests {
+    private static let failedAt = Timestamp(milliseconds: 1_790_000_000_000)
+
     private func verdict(_ key: String, _ bodies: String..., edit: (inout CustomerForgotten) -> Void = { _ in })
         -> ErasureRules.Verdict
     {
@@ -14,7 +16,7 @@ struct ErasureRuleTests {
         (erasure.emptied, erasure.erasedBefore, erasure.upcoming) = (["a1"], ["a0"], ["up"])
         edit(&erasure)
         let versions = bodies.map { AMQPMessage(body: Array($0.replacing("ANA", with: "ana+x@example.com").utf8)) }
-        return ErasureRules(erasure).verdict(on: versions, texts: [], routingKey: key)
+        return ErasureRules(erasure).verdict(on: versions, texts: [], routingKey: key, failedAt: Self.failedAt)
     }
 
     @Test(
@@ -62,9 +64,50 @@ struct ErasureRuleTests {
             ("booking.confirmed", #"{"request_id": "a1", "email": "ANA"}"#, .purge),
             ("booking.confirmed", #"{"request_id": "l1", "email": "ANA"}"#, .ignore),
             ("booking.request", #"{"request_id": "never-stored", "email": "ANA"}"#, .report),
+            ("booking.request", #"{"request_id": "a1", "email": "ANA"}"#, .report),
             ("booking.request", #"{"email": "ANA"}"#, .report),
         ] as [(String, String, ErasureRules.Verdict)])
     func sharedAddress(key: String, body: String, expected: ErasureRules.Verdict) {
         #expect(verdict(key, body) { $0.isAddressShared = true } == expected)
+    }
+
+    @Test(
+        "reports what has only the hashed former address of an erased booking",
+        arguments: [
+            ("booking.request", #"{"email": "Old@example.com"}"#, .report),
+            ("booking.request", "email=old%40example.com", .report),
+            ("booking.request", #"{"email": "harold@example.com"}"#, .ignore),
+            ("booking.request", #"{"email": "old@example.com.co"}"#, .ignore),
+            ("booking.confirmed", #"{"request_id": "l1", "email": "old@example.com"}"#, .ignore),
+            ("booking.confirmed", #"{"request_id": "a1", "email": "old@example.com"}"#, .purge),
+        ] as [(String, String, ErasureRules.Verdict)])
+    func formerAddress(key: String, body: String, expected: ErasureRules.Verdict) {
+        #expect(verdict(key, body) { $0.addresses = [AddressHash(of: "old@example.com")] } == expected)
+    }
+
+    @Test("purges nothing that first failed after the decision")
+    func later() {
+        for body in [#"{"email": "ANA"}"#, #"{"request_id": "a1", "email": "ANA"}"#] {
+            #expect(verdict("booking.change", body) { $0.decidedAt = Self.failedAt } == .purge)
+            #expect(verdict("booking.change", body) { $0.decidedAt = Self.failedAt.advanced(bySeconds: -1) } == .report)
+        }
+    }
+
+    @Test("reports the completion only if nothing remains")
+    func completion() {
+        func completion(letters: [LetterID] = [], _ edit: (inout CustomerForgotten) -> Void) -> ErasureCompleted? {
+            var erasure = CustomerForgotten(email: "ana@example.com", bookings: 0)
+            erasure.erasure = "e"
+            edit(&erasure)
+            return ErasureReply(erasure, purged: 2, letters: letters).completion
+        }
+        #expect(completion { $0.firstBooking = 7 } == ErasureCompleted(erasure: "e", purged: 2, firstBooking: 7))
+        #expect(completion { ($0.upcoming, $0.isForced) = (["up"], true) } != nil)
+        #expect(completion(letters: [LetterID(bits: 1)]) { _ in } == nil)
+        let edits: [(inout CustomerForgotten) -> Void] = [
+            { $0.upcoming = ["up"] }, { $0.pending = ["p"] }, { $0.related = ["r"] }, { $0.isPreview = true },
+            { $0.purged = 2 }, { $0.erasure = nil },
+        ]
+        #expect(edits.compactMap { completion($0) } == [])
     }
 }

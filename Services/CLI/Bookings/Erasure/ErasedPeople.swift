@@ -9,25 +9,32 @@ struct ErasedPeople {
     let erased: [BookingSummary]
     /// The bookings whose flights have not departed, ordered by number.
     let upcoming: [BookingSummary]
+    /// The bookings of other trips that may be the person's, ordered by number.
+    let related: [BookingSummary]
 
     /// - Parameter plan: the reply to the preview of `command`.
     init(_ plan: ErasureReport, of command: CustomerForget, _ broker: Broker) async throws {
         var ids = Set(plan.reply.requestIDs ?? [])
         let upcomingIDs = Set(plan.reply.upcoming ?? [])
-        var known = ids.isEmpty && upcomingIDs.isEmpty ? [] : try await broker.bookings(at: command.email)
+        let relatedIDs = Set(plan.reply.related ?? [])
+        var known: [BookingSummary] = []
+        if let address = command.address, !(ids.isEmpty && upcomingIDs.isEmpty) {
+            known = try await broker.bookings(at: address)
+        }
         if plan.cut.contains("request_ids") {
             let decided = known.filter { $0.outcome != nil }
             let kept = { (booking: BookingSummary) in booking.isConfirmed && booking.details.departsAt ?? .now > .now }
             ids.formUnion(decided.filter { plan.isForced || !kept($0) }.map(\.id))
         }
-        // A replaced booking may have another address.
-        for id in ids.subtracting(known.map(\.id)) {
+        // A replaced booking or another leg may have a former address.
+        for id in ids.union(upcomingIDs).union(relatedIDs).subtracting(known.map(\.id)) {
             known.append(BookingSummary(try await broker.require(BookingQuery(requestID: id))))
         }
         if !broker.json, !known.isEmpty { try await broker.lookUp { await $0.fetchInstallation() } }
         known.sort { $0.number < $1.number }
         erased = known.filter { ids.contains($0.id) }
         upcoming = known.filter { upcomingIDs.contains($0.id) }
+        related = known.filter { relatedIDs.contains($0.id) }
     }
 
     /// A warning if the bookings may belong to strangers who share the address.

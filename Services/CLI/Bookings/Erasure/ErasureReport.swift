@@ -24,7 +24,7 @@ struct ErasureReport: Decodable, Sendable {
 
     var isComplete: Bool {
         keptUpcoming.isEmpty && reply.pending?.isEmpty != false && reply.letters?.isEmpty != false
-            && !cut.contains("letters")
+            && reply.related?.isEmpty != false && !cut.contains("letters")
     }
 
     /// Prints a preview's counts, and names everybody who would be erased.
@@ -53,13 +53,23 @@ struct ErasureReport: Decodable, Sendable {
             for id in pending { output.line("  bookings status \(id.printable)") }
             if cut.contains("pending") { output.line(Self.truncation) }
         }
+        if let related = reply.related, !related.isEmpty {
+            output.line(
+                "These bookings have an erased passenger's name and former address, and are kept. If they are that "
+                    + "passenger's, erase each with `bookings forget --booking ID`, and repeat this command:")
+            let known = people.related.filter { related.contains($0.id) }
+            ErasedPeople.table(of: known).write(to: output, indent: 2)
+            if cut.contains("related") || known.count < related.count { output.line(Self.truncation) }
+        }
         if let letters = reply.letters, !letters.isEmpty {
-            output.line("These dead letters stay, because they may also concern other people, or are being replayed:")
+            output.line(
+                "These dead letters stay, because they may also concern other people, have just arrived, or are being "
+                    + "replayed:")
             for id in letters { output.line("  dead-letter show \(id.printable)") }
             output.line("To delete a dead letter: dead-letter discard ID --purge --why erasure")
         }
         if cut.contains("letters") {
-            output.line("More dead letters may stay. Find them with: dead-letter list --status all --contains NAME")
+            output.line("More dead letters may stay. Repeat the command to continue.")
         }
         for remark in reply.remarks { Output.error.line(remark) }
     }

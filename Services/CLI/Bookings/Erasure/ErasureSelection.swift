@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloContract
 
-/// The options that limit `bookings forget` to some bookings of an address.
+/// The options that limit `bookings forget` to some bookings.
 struct ErasureSelection: ParsableArguments {
     @Option(
         name: .customLong("trip"),
@@ -18,20 +18,28 @@ struct ErasureSelection: ParsableArguments {
     var isEmpty: Bool { trips.isEmpty && bookings.isEmpty }
 
     /// The `request_ids` of the command; nil without a selection.
-    func requestIDs(at email: String, _ broker: Broker) async throws -> [String]? {
+    func requestIDs(at email: String?, _ broker: Broker) async throws -> [String]? {
         if isEmpty { return nil }
-        let found = try await broker.bookings(at: email)
+        var found: [BookingSummary] = []
+        if let email { found = try await broker.bookings(at: email) }
+        let unmatched = (trips + bookings).filter { name in !found.contains { $0.isNamed(name, asTrip: true) } }
+        for name in unmatched {
+            // A booking that an earlier run has erased no longer has the address.
+            let more = try await broker.trips(named: name).filter { email == nil || $0.lacksPersonalData }
+            let known = Set(found.map(\.id))
+            found += more.filter { !known.contains($0.id) }
+        }
         do { return try requestIDs(among: found) } catch { throw broker.report(error) }
     }
 
-    /// A name that matches none of the address's bookings is passed on as a request id. booking-intake refuses it,
-    /// unless that booking is already erased or once had the address.
+    /// A name that matches none of the bookings is passed on as a request id. booking-intake refuses it, unless that
+    /// booking once had the address.
     func requestIDs(among found: [BookingSummary]) throws(TripProblem) -> [String] {
         let allTrips = found.trips
         var ids: [String] = []
         for (name, isTrip) in trips.map({ ($0, true) }) + bookings.map({ ($0, false) }) {
             let matches = (isTrip ? allTrips : found.map { [$0] }).filter { candidates in
-                candidates.contains { $0.id == name || "\($0.number)" == name || isTrip && $0.outcome?.groupID == name }
+                candidates.contains { $0.isNamed(name, asTrip: isTrip) }
             }
             guard matches.count < 2 else {
                 let candidates = matches.map { $0[0] }.namesAndNumbers
@@ -44,7 +52,32 @@ struct ErasureSelection: ParsableArguments {
     }
 }
 
+extension BookingSummary {
+    fileprivate var lacksPersonalData: Bool { outcome != nil && name == nil && details.email == nil }
+
+    fileprivate func isNamed(_ name: String, asTrip: Bool) -> Bool {
+        id == name || "\(number)" == name || asTrip && outcome?.groupID == name
+    }
+}
+
 extension Broker {
+    /// The bookings that have a name as their id, number or group id, and the other bookings of their trips.
+    fileprivate func trips(named name: String) async throws -> [BookingSummary] {
+        // Such bookings come first in the reply, so one page is enough.
+        let named = try await require(FindQuery(text: name)).bookings.map { BookingSummary($0) }
+        var found: [String: BookingSummary] = [:]
+        for booking in named where booking.isNamed(name, asTrip: true) && found[booking.id] == nil {
+            found[booking.id] = booking
+            var query = TripQuery(requestID: booking.id)
+            repeat {
+                let page = try await require(query)
+                for member in page.bookings { found[member.id] = BookingSummary(member) }
+                query.after = page.next
+            } while query.after != nil
+        }
+        return found.values.sorted { $0.number < $1.number }
+    }
+
     /// All bookings that have an address now.
     func bookings(at email: String) async throws -> [BookingSummary] {
         var found: [BookingSummary] = []

@@ -10,11 +10,11 @@ struct Forget: AsyncParsableCommand {
         discussion: """
             Erasure can't be undone. The command first names everybody whom it will erase, and a terminal asks for \
             confirmation. If the address has unrelated trips, as an agency's address has, a script stops. Choose with \
-            --trip or --booking, or add --yes to erase them all.
+            --trip or --booking, or add --yes to erase them all. For a booking without a usable address, omit the address.
 
             The exit status is 0 only if nothing remains to be done. It is 1 if a booking is pending or has an \
-            upcoming flight, or if a dead letter stays because it also concerns other people. It is 2 if the address \
-            has no such trip or booking.
+            upcoming flight, or if a booking or a dead letter stays because it may be somebody else's. It is 2 if there \
+            is no such trip or booking.
 
             Without --trip and --booking, the command scans all bookings, which takes minutes for many millions, so \
             --timeout is 900 by default.
@@ -22,9 +22,10 @@ struct Forget: AsyncParsableCommand {
             Examples:
               bookings forget ana@example.com
               bookings forget office@agency.example --trip order-7731
+              bookings forget --booking 1042
             """)
-    @Argument(help: "The person's e-mail address.")
-    var email: String
+    @Argument(help: "The person's e-mail address. It can be omitted with --trip or --booking.")
+    var email: String?
     @OptionGroup var selection: ErasureSelection
     @Flag(help: "Also erase passengers who have yet to fly. They then have no name at the gate, and get no mails.")
     var force = false
@@ -33,11 +34,17 @@ struct Forget: AsyncParsableCommand {
     @OptionGroup var confirmation: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
+    func validate() throws {
+        // An empty address, as from an unset variable, must not widen a selection to other people's bookings.
+        if email == "" { throw ValidationError("The e-mail address is empty.") }
+        if email == nil, selection.isEmpty { throw ValidationError("Give an e-mail address, --trip or --booking.") }
+    }
+
     func run() async throws {
         var broker = broker
         broker.options.timeout = broker.options.timeout ?? 900
         try broker.checkScope(of: RoutingKey.customerForget)
-        var command = CustomerForget(email: email, preview: true)
+        var command = CustomerForget(email: email ?? "", preview: true)
         command.force = force ? true : nil
         command.requestIDs = try await selection.requestIDs(at: email, broker)
 

@@ -31,7 +31,7 @@ struct FullErasureTests {
             system.replicas(of: "pricing")[0].signal(SIGTERM)
             await system.replicas(of: "pricing")[0].end()
             try await createPending(system)
-            for fragment in personalData { #expect(try await tables(with: fragment, system) > 0, "\(fragment)") }
+            for fragment in personalData { #expect(try await system.tables(with: fragment) > 0, "\(fragment)") }
 
             let preview = try await system.command("forget \(address) --preview")
             #expect(
@@ -175,8 +175,7 @@ struct FullErasureTests {
         #expect(try await system.bookings("email IS NULL AND content_hash = 0") == 5)
         #expect(try await system.stored("SELECT count(*) FROM inbox") == 0)
         // Read Redis first: stats begins a rebuild when it notices that bookings are deleted.
-        let keys = try await system.redis("KEYS", "*")
-        let values = try await system.redis("EVAL", Self.allValues, "0")
+        let values = try await system.redisDump()
         #expect(values.contains("San Andr"), "\(values)")
         // These two bookings legitimately contain text that resembles Ana's data, so delete them before the search.
         let namesakes = "request_id IN ('namesake', 'julia')"
@@ -185,28 +184,8 @@ struct FullErasureTests {
                 "WITH b AS (DELETE FROM bookings WHERE \(namesakes) RETURNING 1) SELECT count(*) FROM b") == 2)
         #expect(try await system.stored("DELETE FROM customers WHERE email LIKE 'julia%' RETURNING points") == 526)
         for fragment in personalData {
-            #expect(try await tables(with: fragment, system) == 0, "\(fragment)")
-            #expect(!(keys + values).lowercased().contains(fragment.lowercased()), "\(fragment)")
+            #expect(try await system.tables(with: fragment) == 0, "\(fragment)")
+            #expect(!values.lowercased().contains(fragment.lowercased()), "\(fragment)")
         }
-    }
-
-    private static let allValues = """
-        local reads = {string = {'GET'}, hash = {'HGETALL'}, set = {'SMEMBERS'}, zset = {'ZRANGE', 0, -1},
-            list = {'LRANGE', 0, -1}}
-        local values = {}
-        for _, key in ipairs(redis.call('KEYS', '*')) do
-            local read = reads[redis.call('TYPE', key).ok]
-            table.insert(values, redis.call(read[1], key, unpack(read, 2)))
-        end
-        return values
-        """
-
-    /// Counts the tables that contain `text` in any row, ignoring case.
-    private func tables(with text: String, _ system: TestSystem) async throws -> Int {
-        try await system.stored(
-            """
-            SELECT count(*) FROM pg_tables WHERE schemaname = 'public'
-                AND query_to_xml('SELECT * FROM ' || tablename, false, false, '')::text ILIKE '%\(text)%'
-            """)
     }
 }

@@ -31,6 +31,7 @@ enum RouteEffect {
         case "seats.hold": .rows("held_seats")
         case "seats.release": .rows("holds WHERE content_hash <> 0 AND hold_id NOT IN (SELECT hold_id FROM held_seats)")
         case "customer.forget": .rows("forgotten WHERE bookings > 0")
+        case "erasure.completed": nil
         case "mail.reported": .rows("mails WHERE id LIKE 'agency%'")
         // Count the insertions, because each row is deleted as soon as its event is published.
         case "event.refused":
