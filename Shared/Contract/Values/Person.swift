@@ -5,7 +5,7 @@ package struct Person: Sendable {
     private struct Spelling {
         let letters: [Unicode.Scalar]
         /// The letters as a set of bits, which rules out most pairs without computing their distance.
-        private let letterSet: UInt64
+        let letterSet: UInt64
 
         init(_ letters: [Unicode.Scalar]) {
             self.letters = letters
@@ -36,12 +36,13 @@ package struct Person: Sendable {
     /// The address in lower case.
     package let email: String
 
-    /// Whoever ``mayBe(_:)`` this person has either this name or one of the ``adjacentAges``.
-    package var normalName: [Unicode.Scalar] { name.letters }
+    /// The name's letters in alphabetical order, as a key for indexes. All spellings of the name share it, but so do
+    /// anagrams. Whoever ``mayBe(_:)`` this person has either this key or one of the ``adjacentAges``.
+    package var normalName: [Unicode.Scalar] { name.letters.sorted() }
     package var adjacentAges: ClosedRange<Int> { age - 1...age + 1 }
 
     package init(name: String, age: Int, email: String) {
-        let parts = name.unicodeScalars.split { $0 == " " || $0 == "-" || !$0.isASCII && $0.properties.isWhitespace }
+        let parts = name.unicodeScalars.split(whereSeparator: \.separatesWords)
         words = parts.map(\.normalLetters).filter { !$0.isEmpty }.map(Spelling.init)
         self.name = Spelling(words.isEmpty ? Array(name.unicodeScalars) : words.flatMap(\.letters))
         digits = self.name.letters.filter { "0" <= $0 && $0 <= "9" }
@@ -50,7 +51,7 @@ package struct Person: Sendable {
     }
 
     /// Whether both have the same name and age, regardless of their addresses.
-    package func isSame(as other: Person) -> Bool { age == other.age && name.letters == other.name.letters }
+    package func isSame(as other: Person) -> Bool { age == other.age && hasSameName(as: other) }
 
     /// Whether both may be one person whose data has been corrected.
     ///
@@ -60,7 +61,40 @@ package struct Person: Sendable {
         if adjacentAges.contains(other.age) { return hasSimilarName(to: other) }
         let gap = abs(age - other.age)
         let hasSwappedDigits = age == other.age % 10 * 10 + other.age / 10
-        return (gap < Self.generation || hasSwappedDigits) && name.letters == other.name.letters && email == other.email
+        return (gap < Self.generation || hasSwappedDigits) && email == other.email && hasSameName(as: other)
+    }
+
+    /// Whether the names differ only in the order of their words, in case, in accents and in punctuation.
+    private func hasSameName(as other: Person) -> Bool {
+        guard name.letters.count == other.name.letters.count, name.letterSet == other.name.letterSet else {
+            return false
+        }
+        func sorted(_ words: [Spelling]) -> [[Unicode.Scalar]] {
+            words.map(\.letters).sorted { $0.lexicographicallyPrecedes($1) }
+        }
+        if name.letters == other.name.letters { return true }
+        return !words.isEmpty && sorted(joinedWords(asIn: other)) == sorted(other.joinedWords(asIn: self))
+    }
+
+    /// The words, of which neighbours are joined where the other name has them as one word, such as `de la Cruz` for
+    /// `DELACRUZ`.
+    private func joinedWords(asIn other: Person) -> [Spelling] {
+        var joined = words
+        for whole in other.words {
+            let parts = words.count { $0.letterSet & ~whole.letterSet == 0 }
+            guard parts > 1, !words.contains(where: { $0.letters == whole.letters }) else { continue }
+            for start in joined.indices {
+                var (end, rest) = (start, whole.letters[...])
+                while end < joined.count, rest.starts(with: joined[end].letters) {
+                    rest = rest.dropFirst(joined[end].letters.count)
+                    end += 1
+                }
+                guard rest.isEmpty, end > start + 1 else { continue }
+                joined.replaceSubrange(start..<end, with: [whole])
+                break
+            }
+        }
+        return joined
     }
 
     private func hasSimilarName(to other: Person) -> Bool {
@@ -68,7 +102,8 @@ package struct Person: Sendable {
         if !digits.isEmpty, !other.digits.isEmpty, digits != other.digits { return false }
         if name.differs(from: other.name, byAtMost: 1) { return true }
         if words.isEmpty || other.words.isEmpty { return false }
-        let (fewer, more) = words.count <= other.words.count ? (words, other.words) : (other.words, words)
+        let (own, others) = (joinedWords(asIn: other), other.joinedWords(asIn: self))
+        let (fewer, more) = own.count <= others.count ? (own, others) : (others, own)
         var used: [Int] = []
         for word in fewer {
             let unused = more.indices.lazy.filter { [used] in !used.contains($0) }
@@ -77,5 +112,16 @@ package struct Person: Sendable {
             used.append(match)
         }
         return true
+    }
+}
+
+extension Unicode.Scalar {
+    /// Whether the character is white space, punctuation or a symbol. An accent belongs to its word.
+    fileprivate var separatesWords: Bool {
+        if isASCII { return !("a"..."z" ~= self || "A"..."Z" ~= self || "0"..."9" ~= self) }
+        switch properties.generalCategory {
+        case .nonspacingMark, .spacingMark, .enclosingMark, .format: return false
+        default: return !properties.isAlphabetic && properties.numericType == nil
+        }
     }
 }

@@ -12,7 +12,7 @@ import Testing
 
     @Test(arguments: [
         "ANA GOMEZ RUIZ", "Anna Gómez Ruiz", "Ana Gómez Riuz", "Ana Gómez", "Gómez Ruiz, Ana", "A. Gómez Ruiz",
-        "AnaGómez Ruis", "Ana María Gomes-Ruis",
+        "AnaGómez Ruis", "Ana María Gomes-Ruis", "GOMEZ/ANA", "GOMEZRUIZ/ANA MRS", "Gómez,Ana",
     ])
     func correctedNames(name: String) {
         #expect(mayBeOne(("Ana Gómez Ruiz", 34), (name, 35), address: "b@example.com"))
@@ -23,6 +23,20 @@ import Testing
         ("Guest 11", "Guest 12"),
     ])
     func otherNames(first: String, second: String) { #expect(!mayBeOne((first, 9), (second, 9))) }
+
+    @Test(arguments: [
+        ("Nora Beltrán", "BELTRAN/NORA", true), ("Nora Beltra\u{301}n", "beltran_nora.", true),
+        ("Ana de la Cruz", "DELACRUZ ANA", true), ("Ana María Delacruz", "DE LA CRUZ/ANAMARIA", true),
+        ("Sean O’Brien", "OBRIEN/SEAN", true), ("Иван Петров", "ПЕТРОВ／ИВАН", true), ("李 娜", "娜・李", true),
+        ("?", "?", true), ("?", "!", false), ("Amy Lee", "May Lee", false), ("Guest 12", "Guest 21", false),
+        ("Ana Gil", "Ana Gil Gil", false),
+    ])
+    func sameNames(first: String, second: String, isSame: Bool) {
+        let (one, other) = (Person(name: first, age: 9, email: "a@x"), Person(name: second, age: 9, email: "b@x"))
+        #expect(one.isSame(as: other) == isSame && other.isSame(as: one) == isSame)
+        #expect(!isSame || one.normalName == other.normalName && one.mayBe(other))
+        #expect(!one.isSame(as: Person(name: second, age: 10, email: "a@x")))
+    }
 
     @Test func aLetterOfAShortOrNonLatinName() {
         #expect(mayBeOne(("Li Na", 9), ("Lu Na", 9)) && mayBeOne(("Иван Петров", 9), ("Иван Питров", 9)))

@@ -44,12 +44,12 @@ struct Rebooking {
     ) -> [Int: Int] {
         var free = targets.map(\.free)
         let onBoard = targets.map { target in
-            Set(surroundings.seated.filter { $0.isOnFlight(target.stored.flightID) }.flatMap(\.personKeys))
+            holders(of: surroundings.seated.filter { $0.isOnFlight(target.stored.flightID) }, among: passengers)
         }
         var choices: [Int: Int] = [:]
         for party in TravelParties.of(passengers) {
             let groupIDs = Set(party.compactMap(\.groupID))
-            let movers = onBoard.map { people in party.filter { people.isDisjoint(with: $0.personKeys) } }
+            let movers = onBoard.map { numbers in party.filter { !numbers.contains($0.number) } }
             func keepsOrder(_ index: Int) -> Bool {
                 let leg = TripLeg(targets[index].stored)
                 return groupIDs.allSatisfy { id in
@@ -63,6 +63,28 @@ struct Rebooking {
             for booking in movers[index] { choices[booking.number] = index }
         }
         return choices
+    }
+
+    /// The booking numbers of the passengers who already have one of the seats. A seat belongs to a passenger with its
+    /// name and age, in its group or else under its address. Among namesakes, it counts only for the first.
+    private static func holders(of seats: [Booking], among passengers: [Booking]) -> Set<Int> {
+        var holders: Set<Int> = []
+        var assigned: Set<Int> = []
+        for link in [\Booking.groupID, \Booking.address] as [KeyPath<Booking, String?>] {
+            var index = PassengerIndex<String>()
+            for seat in seats where !assigned.contains(seat.number) {
+                guard let scope = seat[keyPath: link], let person = seat.person else { continue }
+                index.insert(person, booking: seat.number, in: scope)
+            }
+            for passenger in passengers where !holders.contains(passenger.number) {
+                guard let scope = passenger[keyPath: link], let person = passenger.person,
+                    let seat = index.remove(person, in: scope)
+                else { continue }
+                assigned.insert(seat)
+                holders.insert(passenger.number)
+            }
+        }
+        return holders
     }
 
     var reply: CommandReply {

@@ -46,12 +46,5 @@ extension Booking {
     fileprivate var isChild: Bool { passengerAge.map(Infant.isInfant) ?? false }
 
     /// The e-mail address in lower case; nil after an erasure.
-    fileprivate var address: String? { email?.lowercased() }
-
-    /// Two bookings are for the same person if they share one of these keys: the name and the age, together with either
-    /// the address or the group.
-    var personKeys: [[String]] {
-        guard let name = passengerName.map(Text.folded), !name.isEmpty, let passengerAge else { return [] }
-        return [address, groupID].compactMap { $0.map { [name, "\(passengerAge)", $0] } }
-    }
+    var address: String? { email?.lowercased() }
 }

@@ -81,6 +81,14 @@ struct RebookingRuleTests {
         }
     }
 
+    @Test("counts one seat for one of several namesakes", arguments: [nil, "g"], [1, 2])
+    func namesakes(group: String?, seats: Int) {
+        let unnamed = Array(repeating: adult("agency@x", group: group), count: 5)
+        var seated = Array(unnamed.prefix(seats))
+        for index in seated.indices { (seated[index].number, seated[index].details.flightID) = (100 + index, "B") }
+        #expect(moves(unnamed, to: [flight("B")], .init(seated: seated)) == [Array(seats..<5)])
+    }
+
     @Test("lets a party join a member who is on another flight, unless all fit on a further one")
     func joiningAMember() {
         let party = [adult("ana@x", group: "g"), child("ana@x", group: "g")]
