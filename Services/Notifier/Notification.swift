@@ -93,7 +93,8 @@ extension Notification {
             id: change.eventID, kind: .change(change.reason), occurredAt: change.occurredAt, booking: booking,
             before: change.before)
         notification.before.language = nil
-        if !change.isMailed { notification.skipReason = "only the phone number or the language has changed" }
+        notification.before.arrivesAt = nil
+        if !change.isMailed { notification.skipReason = "only the phone number, language or arrival has changed" }
         return notification
     }
 

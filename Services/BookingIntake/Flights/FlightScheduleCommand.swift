@@ -33,7 +33,7 @@ struct FlightRescheduleCommand: SchedulingCommand {
     }
 }
 
-/// A command that sets values of a flight. If the departure changes, each confirmed booking gets an event.
+/// A command that sets values of a flight. If its times change, each confirmed booking gets an event.
 protocol SchedulingCommand: OrderedCommand where Message: Encodable {
     var schedule: FlightSchedule { get }
 }
@@ -42,7 +42,7 @@ extension SchedulingCommand {
     var accessSet: AccessSet {
         AccessSet(
             writes: [.flight(schedule.flightID)], reads: schedule.destination.map { [.destination($0)] } ?? [],
-            seats: .scheduled(flight: schedule.flightID, departure: schedule.departsAt))
+            seats: .scheduled(schedule))
     }
 
     private var subject: String { Subject.flight(schedule.flightID).key }
@@ -84,14 +84,14 @@ extension SchedulingCommand {
         let new = TripLeg(flightID: old.flightID, departsAt: departure, arrivesAt: terms.arrivesAt)
         result.reply?.list(
             try FlightChanges.brokenTrips(of: old, after: [(new, passengers.map(\.booking))], on: connection))
-        if old.departsAt != departure {
-            var before = PassengerDetails()
-            before.departsAt = old.departsAt
-            let confirmed = passengers.filter { $0.status == .confirmed }
-            result.changes = try ChangeLog.record(
-                confirmed.map { NewChange(booking: $0, before: before, author: received.author) },
-                reason: .flightRescheduled, on: connection)
+        var before = PassengerDetails()
+        if old.departsAt != departure { before.departsAt = old.departsAt }
+        if old.arrivesAt != terms.arrivesAt { before.arrivesAt = old.arrivesAt }
+        let addsArrival = old.arrivesAt == nil && terms.arrivesAt != nil
+        let changes = passengers.filter { $0.status == .confirmed }.map {
+            NewChange(booking: $0, before: before, author: received.author, addsArrival: addsArrival)
         }
+        result.changes = try ChangeLog.record(changes, reason: .flightRescheduled, on: connection)
         return .done(result)
     }
 }

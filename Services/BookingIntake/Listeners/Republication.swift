@@ -101,7 +101,7 @@ extension StoredBooking {
             outcome.arrivesAt = change.arrivesAt
             let event = BookingChanged(
                 outcome, at: change.changedAt, departsAt: departure, change: change.change, reason: reason,
-                before: before)
+                before: before, addsArrival: change.addsArrival)
             events.append(event.inEpoch(change.epoch))
             for field in before.fields where field.isPublished {
                 outcome[keyPath: field.inOutcome] = before[field] == "" ? nil : before[field]

@@ -37,8 +37,8 @@ extension Outbox {
         events.flatMap { event in
             // Of Caramelo's services, only notifier consumes this event.
             let needsMail = !mails.announces(event)
-            let isUrgent = needsMail && event.reason.isCausedByAirline
-            let isBundled = needsMail && !isUrgent
+            let isUrgent = needsMail && event.reason.isCausedByAirline && event.isMailed
+            let isBundled = needsMail && !event.reason.isCausedByAirline
             let message = OutgoingMessage.event(
                 event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: isBundled)
             let urgent = isUrgent ? [message.copy(toQueue: QueueName.urgentMails)] : []

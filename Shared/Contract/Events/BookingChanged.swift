@@ -11,7 +11,7 @@ public struct BookingChanged: Event {
 
         /// A `booking.change` or `trip.change` has requested the change.
         public static let requested: Self = "requested"
-        /// The booking's flight has a new departure time.
+        /// The booking's flight has a new departure or arrival time.
         public static let flightRescheduled: Self = "flight_rescheduled"
         /// The booking's flight was cancelled, and the passenger was moved to another flight.
         public static let flightCancelled: Self = "flight_cancelled"
@@ -30,6 +30,8 @@ public struct BookingChanged: Event {
         public var flightID: String?
         /// The previous departure time.
         public var departsAt: Timestamp?
+        /// The previous arrival time of a rescheduled flight; also nil if the flight had none.
+        public var arrivesAt: Timestamp?
         /// The previous phone number. Only a booking's history has this value; the event lists `phone` in
         /// ``BookingChanged/changed`` without it.
         public var phone: String?
@@ -44,6 +46,7 @@ public struct BookingChanged: Event {
             case email
             case flightID = "flight_id"
             case departsAt = "departs_at"
+            case arrivesAt = "arrives_at"
             case phone, language
         }
     }
@@ -67,6 +70,15 @@ public struct BookingChanged: Event {
         _ booking: BookingOutcome, at time: Timestamp, departsAt: Timestamp?, change: Int, reason: Reason,
         before: Before
     ) {
+        self.init(
+            booking, at: time, departsAt: departsAt, change: change, reason: reason, before: before, addsArrival: false)
+    }
+
+    /// - Parameter addsArrival: whether the flight has got an arrival time that it lacked, which `before` cannot show.
+    package init(
+        _ booking: BookingOutcome, at time: Timestamp, departsAt: Timestamp?, change: Int, reason: Reason,
+        before: Before, addsArrival: Bool
+    ) {
         self.booking = booking.changed(at: time, change)
         self.departsAt = departsAt
         self.change = change
@@ -77,7 +89,8 @@ public struct BookingChanged: Event {
         changed = [
             ("passenger_name", before.passengerName != nil), ("email", before.email != nil),
             ("flight_id", before.flightID != nil), ("departs_at", before.departsAt != nil),
-            ("phone", before.phone != nil), ("language", before.language != nil),
+            ("arrives_at", before.arrivesAt != nil || addsArrival), ("phone", before.phone != nil),
+            ("language", before.language != nil),
         ].filter(\.1).map(\.0)
     }
 

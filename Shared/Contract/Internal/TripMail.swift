@@ -44,6 +44,6 @@ package struct TripMail: Codable, Sendable, Equatable {
 }
 
 extension BookingChanged {
-    /// Whether the passenger gets a mail. No mail announces a new phone number or language.
-    package var isMailed: Bool { changed.isEmpty || !changed.allSatisfy(["phone", "language"].contains) }
+    /// Whether the passenger gets a mail. No mail announces a new phone number, language or arrival time.
+    package var isMailed: Bool { changed.isEmpty || !changed.allSatisfy(["phone", "language", "arrives_at"].contains) }
 }

@@ -40,8 +40,8 @@ package struct EventRoutes: Sendable {
         .event, RoutingKey.bookingChanged, decoder(BookingChanged.self), to: QueueName.changedBookings,
         documentation: .init(
             title: "Booking changed",
-            summary: "The passenger's details, the flight or the departure time of a confirmed booking changed.",
-            details: "A booking can change any number of times. A new arrival time or origin alone publishes no event.",
+            summary: "The passenger's details, the flight or the flight's times of a confirmed booking changed.",
+            details: "A booking can change any number of times. A new origin alone publishes no event.",
             publisher: "booking-intake", exchange: Exchange.bookingNotifications))
 
     package let bookingRecorded = TypedRoute(

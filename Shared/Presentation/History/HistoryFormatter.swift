@@ -8,6 +8,8 @@ package struct HistoryFormatter {
     private let language: Language
     private let clock: LocalClock
     private let times: RouteTimes
+    /// The time zone of arrivals, for a formatter that has no booking.
+    package var arrivalClock: LocalClock?
 
     /// - Parameters:
     ///   - clock: the installation's time zone.
@@ -22,6 +24,10 @@ package struct HistoryFormatter {
     private func local(_ time: Timestamp) -> String { clock.wallTime(time).withoutZone }
 
     private func departure(_ time: Timestamp) -> String { times.short(time, at: .origin) }
+
+    private func arrival(_ time: Timestamp) -> String {
+        arrivalClock?.wallTime(time).withoutZone ?? times.short(time, at: .destination)
+    }
 
     private func localized(_ english: String, _ spanish: String) -> String {
         LocalizedText(english, spanish)(in: language)
@@ -43,6 +49,7 @@ package struct HistoryFormatter {
             (localized("Language", "Idioma"), before?.language.map(languageName), after?.language.map(languageName)),
             (localized("Flight", "Vuelo"), before?.flightID, after?.flightID),
             (localized("Departure", "Salida"), before?.departsAt.map(departure), after?.departsAt.map(departure)),
+            (localized("Arrival", "Llegada"), before?.arrivesAt.map(arrival), after?.arrivesAt.map(arrival)),
         ]
         return fields.compactMap { field in
             if field.before == field.after { return nil }

@@ -23,11 +23,34 @@ struct FlightSaleTests {
             #expect(flight.origin == "Santa Marta" && flight.tax == nil && flight.totalPrice == usualPrice)
             #expect(try await intake.booking(request).change == 1)
 
-            try await intake.offer("F", day: 11, #""remove": ["arrives_at"]"#)
+            let removals = try await intake.offer("F", day: 11, #""remove": ["arrives_at"]"#).messages
+                .bodies("booking.changed", as: BookingChanged.self)
             let broker = RecordingBroker()
             _ = try await Republication(outbox: intake.outbox, since: Timestamp(milliseconds: 0)).run(broker)
             #expect(try broker.messages.bodies("booking.confirmed") == [confirmed])
-            #expect(try broker.messages.bodies("booking.changed", as: BookingChanged.self) == changes)
+            #expect(try broker.messages.bodies("booking.changed", as: BookingChanged.self) == changes + removals)
+        }
+    }
+
+    @Test("a schedule with a condition changes only the flight that its sender has read")
+    func condition() async throws {
+        try await Intake.with { intake in
+            func schedule(seats: Int, replacing terms: SaleTerms) async throws -> CommandReply {
+                var command = FlightSchedule(
+                    flightID: "F", destination: "Cali", departsAt: Timestamp("2100-01-10T10:00:00.123Z"), seats: seats)
+                command.replaces = terms
+                return try await intake.handle(SampleMessage("flight.schedule", JSON.encode(command))).answer()
+            }
+            #expect(try await schedule(seats: 9, replacing: SaleTerms()).ok)
+            #expect(try await schedule(seats: 9, replacing: SaleTerms()).ok)
+            #expect(try await schedule(seats: 8, replacing: SaleTerms()).code == .flightChanged)
+            let read = try await intake.flight("F").terms
+            try await intake.handle(SampleMessage("flight.schedule", #"{"flight_id": "F", "tax": 5}"#))
+            #expect(try await schedule(seats: 7, replacing: read).code == .flightChanged)
+            let present = try await intake.flight("F").terms
+            #expect(present.seats == 9)
+            #expect(try await schedule(seats: 7, replacing: present).ok)
+            #expect(try await intake.flight("F").seats == 7)
         }
     }
 

@@ -63,6 +63,34 @@ struct ReschedulingTests {
         }
     }
 
+    @Test("publish an added, changed or removed arrival, which is not mailed")
+    func arrival() async throws {
+        try await Intake.with { intake in
+            try await intake.offer("F")
+            let request = SampleRequest(flight: "F")
+            try await intake.book(request)
+            let (early, late) = (Timestamp("2100-01-10T12:00:00Z"), Timestamp("2100-01-10T16:00:00Z"))
+            var events: [BookingChanged] = []
+            for fields in [
+                #""arrives_at": "2100-01-10T12:00:00Z""#, #""arrives_at": "2100-01-10T16:00:00Z""#,
+                #""arrives_at": "2100-01-10T16:00:00Z""#, #""remove": ["arrives_at"]"#,
+            ] {
+                let messages = try await intake.offer("F", fields).messages
+                #expect(!messages.contains { $0.routingKey == QueueName.urgentMails })
+                events += try messages.bodies("booking.changed", as: BookingChanged.self)
+            }
+            #expect(events.map(\.booking.arrivesAt) == [early, late, nil])
+            #expect(events.map(\.before.arrivesAt) == [nil, early, late])
+            #expect(events.allSatisfy { $0.changed == ["arrives_at"] && $0.reason == .flightRescheduled })
+            #expect(!events.contains { $0.isMailed })
+            #expect(try await intake.booking(request).change == 3)
+
+            let broker = RecordingBroker()
+            _ = try await Republication(outbox: intake.outbox, since: Timestamp(milliseconds: 0)).run(broker)
+            #expect(try broker.messages.bodies("booking.changed", as: BookingChanged.self) == events)
+        }
+    }
+
     @Test("list a trip for as long as its flights are out of order")
     func brokenTrips() async throws {
         try await Intake.with { intake in

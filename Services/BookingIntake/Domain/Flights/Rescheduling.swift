@@ -1,10 +1,20 @@
 import CarameloContract
 
 extension FlightSchedule {
+    /// Whether the command gives the flight another departure or arrival.
+    func changesTimes(of stored: Schedule) -> Bool {
+        departsAt ?? stored.departsAt != stored.departsAt || arrivesAt.applied(to: stored.arrivesAt) != stored.arrivesAt
+    }
+
     /// The refusal of this command for the stored flight; nil if the command can be applied.
     func refusal(by flight: SeatedFlight?, isDestinationKnown: Bool, now: Timestamp) -> CommandReply? {
         if flight?.isCancelled == true {
             return .failed(.flightCancelled, "the flight was cancelled: schedule another one")
+        }
+        if let replaces, replaces != flight?.stored.terms ?? SaleTerms(),
+            terms(after: flight?.stored) != flight?.stored.terms
+        {
+            return .failed(.flightChanged, "the flight does not have the values in replaces")
         }
         if let destination, !isDestinationKnown {
             return .failed(.unknownDestination, "'\(destination)' is not registered")

@@ -13,8 +13,8 @@ struct AccessSet: Sendable {
         /// The command cancels its bookings, and takes a seat for each. The values are the new flights; nil stands for
         /// the booking's own flight.
         case exchanged(for: [String?])
-        /// The command registers or changes a flight. A new departure time affects all bookings on the flight.
-        case scheduled(flight: String, departure: Timestamp?)
+        /// The command registers or changes a flight. New times affect all bookings on the flight.
+        case scheduled(FlightSchedule)
         /// The command moves the passengers of a flight to other flights, or cancels their bookings.
         case vacated(flight: String, to: [String])
     }

@@ -32,12 +32,12 @@ extension UnitOfWork {
             case .exchanged(let targets):
                 cancelled += state.bookings(of: accessSet.writes)
                 flights += accessSet.flights(ofExchangeFor: targets, in: state)
-            case .scheduled(let flight, let departure):
-                let stored = try connection.run("SELECT \(milliseconds: "departure_of(\(flight))") AS departs_ms")
-                if let departure, let former = try stored[0].optionalTime("departs_ms"), former != departure {
-                    try lockPassengers(of: flight, on: connection)
+            case .scheduled(let command):
+                let stored = try connection.run("SELECT schedule_of(\(command.flightID)) AS schedule")
+                if let former = Schedule(try stored[0].optionalString("schedule")), command.changesTimes(of: former) {
+                    try lockPassengers(of: command.flightID, on: connection)
                 } else {
-                    flights.append(flight)
+                    flights.append(command.flightID)
                 }
             case .vacated(let flight, let targets):
                 try lockPassengers(of: flight, and: targets, on: connection)

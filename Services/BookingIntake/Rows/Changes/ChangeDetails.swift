@@ -18,6 +18,7 @@ extension ChangeDetails {
             after[field] = change.booking.details[field]
         }
         if before.departsAt != nil || change.before.flightID == "" { after.departsAt = change.booking.departsAt }
+        if before.arrivesAt != nil || change.addsArrival { after.arrivesAt = change.booking.schedule?.arrivesAt }
         self.init(before: before, after: after)
     }
 

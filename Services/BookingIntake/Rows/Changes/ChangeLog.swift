@@ -8,6 +8,8 @@ struct NewChange {
     /// The previous values of the changed fields. An empty string means that the field had no value.
     let before: PassengerDetails
     let author: String
+    /// Whether the flight has got an arrival time that it lacked.
+    var addsArrival = false
 
     fileprivate var hasEvent: Bool { booking.status == .confirmed && !booking.isRecord }
 }
@@ -50,7 +52,7 @@ enum ChangeLog {
             BookingChanged(
                 change.booking.current, at: now, departsAt: change.booking.departsAt,
                 change: next[change.booking.number] ?? 1,
-                reason: reason, before: change.before
+                reason: reason, before: change.before, addsArrival: change.addsArrival
             ).inEpoch(epoch)
         }
         let arrivals = PostgresBinding(.times(events.map(\.booking.arrivesAt)))

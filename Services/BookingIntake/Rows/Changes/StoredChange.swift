@@ -44,6 +44,9 @@ struct StoredChange: Sendable {
         guard let details, var before = details.before, let after = details.after else { return nil }
         guard (before.email == nil) == (after.email == nil) else { return nil }
         for field in after.fields where before[field] == nil { before[field] = "" }
-        return before.orNil
+        return addsArrival ? before : before.orNil
     }
+
+    /// Whether the flight got an arrival time that it had lacked.
+    var addsArrival: Bool { details?.before?.arrivesAt == nil && details?.after?.arrivesAt != nil }
 }

@@ -7,9 +7,11 @@ import CarameloTime
 extension HistoryFormatter {
     static var terminal: HistoryFormatter { HistoryFormatter(language: .english, clock: .shown) }
 
-    /// The wording for a booking's history, with departures in the time zone of the booking's origin.
+    /// The wording for a booking's history, with each time in the zone of its airport.
     static func terminal(for booking: BookingSummary) -> HistoryFormatter {
-        HistoryFormatter(language: .english, clock: booking.airports.origin.shownClock)
+        var formatter = HistoryFormatter(language: .english, clock: booking.airports.origin.shownClock)
+        formatter.arrivalClock = booking.airports.destination.shownClock
+        return formatter
     }
 }
 
