@@ -9,6 +9,16 @@ extension QueryClient {
         for id in Set(ids) { flights[id] = await read(FlightQuery(flightID: id)) }
         return flights
     }
+
+    /// Sends a query on which a warning depends. Unlike `read`, it tells a failure from a negative reply.
+    /// - Returns: nil if the services reply that nothing has that name.
+    func find<Query: Answerable>(_ query: Query) async throws(QueryFailure) -> Query.Reply? {
+        switch await ask(query) {
+        case .success(let reply): return reply
+        case .failure(let failure) where failure.code == .notFound || failure.code == .invalidRequest: return nil
+        case .failure(let failure): throw failure
+        }
+    }
 }
 
 extension Broker {

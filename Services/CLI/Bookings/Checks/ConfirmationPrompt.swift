@@ -50,6 +50,11 @@ struct ConfirmationPrompt: ParsableArguments {
 
     private static func advice(_ option: String) -> String { "Nothing was sent. To continue anyway, add \(option)." }
 
+    /// The warning that takes the place of the warnings which a failed lookup may have hidden.
+    static func warning(aboutFailedLookupOf subject: String) -> String {
+        "\(subject) could not be looked up, so the command has not been checked for mistakes."
+    }
+
     static func warn(_ warnings: [String]) {
         for warning in warnings { Output.error.line(Output.error.styled("Warning: ", .yellow) + warning.printable) }
     }

@@ -31,9 +31,10 @@ struct Cancel: AsyncParsableCommand {
         if group { return try await cancelGroup(booking) }
         let target = try await naming.resolve(booking, for: confirmation, broker)
         let id = target.id
-        let trip = try await broker.trip(TripQuery(requestID: id))
-        try requireForce(if: trip?.objection(toRefunding: id))
-        try confirmation.confirm("Cancel", target, despite: trip?.warnings(aboutCancelling: id) ?? [], broker)
+        let lookup = try await broker.trip(TripQuery(requestID: id))
+        try requireForce(if: lookup.trip?.objection(toRefunding: id))
+        try confirmation.confirm(
+            "Cancel", target, despite: lookup.warnings { $0.warnings(aboutCancelling: id) }, broker)
         try await broker.execute(BookingCancel(requestID: id, force: force ? true : nil), advice: advice) { queries in
             let booking = await queries.summary(ofID: id)
             let proviso = booking?.outcome?.status == .cancelled ? "" : ", or will be as soon as it is confirmed"
@@ -43,7 +44,7 @@ struct Cancel: AsyncParsableCommand {
     }
 
     private func cancelGroup(_ id: String) async throws {
-        try await requireForce(if: broker.trip(TripQuery(groupID: id))?.objection(toRefunding: nil))
+        try await requireForce(if: broker.trip(TripQuery(groupID: id)).trip?.objection(toRefunding: nil))
         try await broker.execute(GroupCancel(groupID: id, force: force ? true : nil), advice: advice) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
             guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }

@@ -59,7 +59,7 @@ extension Destinations {
             command.tax = try await tax?.hundredths(of: "--tax", broker)
             command.petTax = try await petTax?.hundredths(of: "--pet-tax", broker)
             command.timeZone = timeZone
-            let (before, near) = try await stored()
+            let (before, near, hasFailed) = try await stored()
             if before == nil, isPartial {
                 let hint = near.map { "Did you mean \"\($0.printable)\"? " } ?? ""
                 throw ValidationError(
@@ -70,7 +70,10 @@ extension Destinations {
                 let warning = "\"\(name)\" is a new destination and looks like \"\(near)\", which keeps its fare."
                 try confirmation.confirm("Register it? It can't be removed.", despite: [warning], broker)
             }
-            if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
+            if hasFailed {
+                let warning = ConfirmationPrompt.warning(aboutFailedLookupOf: "The destinations")
+                try confirmation.confirm("Set the destination anyway?", despite: [warning], broker)
+            } else if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
                 let change = ZoneChange(airport: name, clock: clock)
                 let warnings = try await broker.lookUp { await change.warnings($0) }
                 try confirmation.confirm("Set the time zone?", despite: warnings, broker)
@@ -94,14 +97,15 @@ extension Destinations {
             output.line("Existing flights keep their times in UTC. For their local times, see `bookings flight list`.")
         }
 
-        /// Fetches the stored destination or, if there is none, the name of a similar destination. If all amounts are
-        /// given, the command continues without a reply.
-        private func stored() async throws -> (Destination?, near: String?) {
+        /// Fetches the stored destination or, if there is none, the name of a similar destination. Only a command that
+        /// omits an amount needs a reply.
+        private func stored() async throws -> (Destination?, near: String?, hasFailed: Bool) {
             let query = DestinationQuery(destination: name)
-            if isPartial, let stored = try await broker.fetch(query) { return (stored, nil) }
-            return try await broker.lookUp { queries -> (Destination?, near: String?) in
-                if let stored = await queries.read(query) { return (stored, nil) }
-                return (nil, await queries.destination(near: name))
+            if isPartial, let stored = try await broker.fetch(query) { return (stored, nil, false) }
+            return try await broker.lookUp { queries -> (Destination?, near: String?, hasFailed: Bool) in
+                if let stored = await queries.read(query) { return (stored, nil, false) }
+                guard let registered = await queries.destinations() else { return (nil, nil, true) }
+                return (nil, NearDestination.of(name, among: registered.map(\.destination)), false)
             }
         }
     }

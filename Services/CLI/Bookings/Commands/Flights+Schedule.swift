@@ -21,7 +21,8 @@ extension Flights {
                 a row has a problem. An implausible row causes a warning, which only --force accepts: otherwise a \
                 terminal asks, and a script stops. Headings can be in English or Spanish. The columns are \
                 \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). A missing \
-                column keeps the stored value, and an empty cell removes it.
+                column keeps the stored value, and an empty cell removes it. In a file from `flight list --output`, \
+                only the edited cells are applied; the column as_exported identifies them.
 
                 Examples:
                   bookings flight schedule AV9301-2040-12-01 --destination Cali \\
@@ -77,10 +78,11 @@ extension Flights {
             // Refuse an invalid time before connecting.
             if !isDepartureLocal { _ = try broker.validTime(departs, at: Airport(), for: "departs_at") }
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
-            let registered = try await destinations(areRequired: needsZones)
+            let found = try await destinations(areRequired: needsZones)
+            let registered = found ?? []
             let before = try await stored(id, isRequired: needsZones)
             let (details, originWarning) = try await details.withCheckedOrigin(
-                before, to: destination ?? before?.destination, among: registered, broker)
+                before, to: destination ?? before?.destination, among: found, broker)
             let airports = AirportZones(registered).airports(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
             let typedDeparture = try broker.validTime(departs, at: airports.origin, for: "departs_at")
@@ -147,10 +149,11 @@ extension Flights {
         private var isPartial: Bool { destination == nil || departs == nil || seats == nil }
 
         /// Fetches the destinations. They are required if a local time needs their zones; otherwise they only serve to
-        /// correct the origin's spelling and to show local times.
-        private func destinations(areRequired: Bool) async throws -> [Destination] {
+        /// check the origin and the fare, and to show local times.
+        /// - Returns: nil if the lookup fails.
+        private func destinations(areRequired: Bool) async throws -> [Destination]? {
             if areRequired { return try await broker.requireZones() }
-            return try await broker.lookUp { await $0.destinations() } ?? []
+            return try await broker.lookUp { await $0.destinations() }
         }
 
         /// Fetches the stored flight; nil for a new flight. If all values are given, the command continues without a

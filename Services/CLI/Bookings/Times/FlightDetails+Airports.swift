@@ -5,10 +5,12 @@ import CarameloContract
 extension FlightDetails {
     /// Gives a new origin the spelling of the stored flights, or else its registered spelling, because searches and
     /// changes compare origins exactly. Returns the updated options with any warnings.
+    /// - Parameter registered: nil if the destinations could not be looked up.
     func withCheckedOrigin(
-        _ before: Flight?, to destination: String?, among registered: [Destination], _ broker: Broker
+        _ before: Flight?, to destination: String?, among registered: [Destination]?, _ broker: Broker
     ) async throws -> (FlightDetails, warnings: [String]) {
-        guard let origin, origin != before?.origin, !Installation.current.hasQueryFailed else { return (self, []) }
+        guard let origin, origin != before?.origin else { return (self, []) }
+        guard let registered else { return (self, [ConfirmationPrompt.warning(aboutFailedLookupOf: "The route")]) }
         let route = FlightRoute(origin: origin, destination: destination)
         let names = registered.map(\.destination)
         let stored = try await broker.withClient { client throws(ClientError) in

@@ -10,21 +10,12 @@ struct ZoneChange {
     let airport: String
     let clock: LocalClock
 
-    /// Returns a warning with two examples: the next departure and the next arrival whose local time changes. A failed
-    /// lookup omits its example.
+    /// Returns a warning with two examples: the next departure and the next arrival whose local time changes.
     func warnings(_ queries: QueryClient) async -> [String] {
         await queries.fetchInstallation()
-        guard Installation.current.isKnown else { return [] }
-        let today = clock.day(of: .now)
-        let days = today.advanced(by: -1)...today.advanced(by: Self.searchedDays)
-        var departures = FlightsQuery(days: days)
-        departures.origin = airport
-        let changes = [
-            await firstChange(in: departures, queries) { change(of: $0, "depart", $0.departsAt, $0.airports.origin) },
-            await firstChange(in: FlightsQuery(destination: airport, days: days), queries) {
-                change(of: $0, "arrive", $0.arrivesAt, $0.airports.destination)
-            },
-        ].compactMap(\.self)
+        guard Installation.current.isKnown, let changes = try? await examples(queries) else {
+            return [ConfirmationPrompt.warning(aboutFailedLookupOf: "The flights of \(airport)")]
+        }
         if changes.isEmpty { return [] }
         return [
             "The zone changes the local times of existing flights. For example, \(changes.joined(separator: ", and ")). "
@@ -32,12 +23,25 @@ struct ZoneChange {
         ]
     }
 
-    private func firstChange(in query: FlightsQuery, _ queries: QueryClient, _ change: (Flight) -> String?) async
+    private func examples(_ queries: QueryClient) async throws -> [String] {
+        let today = clock.day(of: .now)
+        let days = today.advanced(by: -1)...today.advanced(by: Self.searchedDays)
+        var departures = FlightsQuery(days: days)
+        departures.origin = airport
+        return try await [
+            firstChange(in: departures, queries) { change(of: $0, "depart", $0.departsAt, $0.airports.origin) },
+            firstChange(in: FlightsQuery(destination: airport, days: days), queries) {
+                change(of: $0, "arrive", $0.arrivesAt, $0.airports.destination)
+            },
+        ].compactMap(\.self)
+    }
+
+    private func firstChange(in query: FlightsQuery, _ queries: QueryClient, _ change: (Flight) -> String?) async throws
         -> String?
     {
         var query = query
         repeat {
-            guard let page = await queries.read(query) else { return nil }
+            guard let page = try await queries.find(query) else { return nil }
             for flight in page.flights { if let text = change(flight) { return text } }
             query.after = page.next
         } while query.after != nil

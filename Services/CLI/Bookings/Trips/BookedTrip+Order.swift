@@ -11,7 +11,11 @@ extension BookedTrip {
             let isMoved = bookings.contains { $0.id == booking.id }
             let leg =
                 isMoved ? TripLeg(target) : TripLeg(flightID: id, departsAt: departure, arrivesAt: booking.arrivesAt)
-            seats.append((booking.name, leg, await soldDeparture(of: booking, queries) ?? departure, isMoved))
+            do {
+                seats.append((booking.name, leg, try await soldDeparture(of: booking, queries) ?? departure, isMoved))
+            } catch {
+                return [ConfirmationPrompt.warning(aboutFailedLookupOf: "The order of the trip's flights")]
+            }
             departures[id] = booking.airports.origin.inWords(departure)
         }
         func name(_ leg: TripLeg) -> String { "\(leg.flightID) (\(departures[leg.flightID] ?? ""))" }
@@ -21,10 +25,10 @@ extension BookedTrip {
     }
 
     /// The departure that was originally sold, before any exchange or change.
-    private func soldDeparture(of booking: BookingSummary, _ queries: QueryClient) async -> Timestamp? {
+    private func soldDeparture(of booking: BookingSummary, _ queries: QueryClient) async throws -> Timestamp? {
         var first = booking
         while let replaced = bookings.first(where: { $0.id == first.outcome?.replaces }) { first = replaced }
-        let history = first.outcome?.change == nil ? nil : await queries.read(HistoryQuery(requestID: first.id))
+        let history = first.outcome?.change == nil ? nil : try await queries.find(HistoryQuery(requestID: first.id))
         return history?.steps.compactMap { $0.before?.departsAt }.first ?? first.details.departsAt
     }
 }

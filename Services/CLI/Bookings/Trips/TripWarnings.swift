@@ -94,14 +94,37 @@ extension BookingSummary {
     fileprivate var isChild: Bool { outcome?.passengerAge.map(Infant.isInfant) ?? false }
 }
 
+/// The result of looking up the trip about which a command may have to warn.
+enum TripLookup {
+    case found(BookedTrip)
+    case unknown
+    case failed
+
+    var trip: BookedTrip? { if case .found(let trip) = self { trip } else { nil } }
+
+    /// The warnings that `check` has about the trip, or a warning that the lookup has failed.
+    func warnings(_ check: (BookedTrip) -> [String]) -> [String] {
+        switch self {
+        case .found(let trip): check(trip)
+        case .unknown: []
+        case .failed: [ConfirmationPrompt.warning(aboutFailedLookupOf: "The booking's trip")]
+        }
+    }
+}
+
 extension Broker {
-    /// Looks up the trip about which a command may have to warn; nil if the lookup fails.
-    func trip(_ query: TripQuery) async throws -> BookedTrip? {
-        try await withClient { client throws(ClientError) -> BookedTrip? in
-            guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: timeout) else {
-                return nil
+    func trip(_ query: TripQuery) async throws -> TripLookup {
+        try await withClient { client throws(ClientError) -> TripLookup in
+            do throws(ClientError) {
+                switch try await client.trip(query, of: publisher, timeout: timeout) {
+                case .answered(let trip): return .found(await queries(on: client).complete(trip))
+                case .failed(let reply): return [.notFound, .invalidRequest].contains(reply.code) ? .unknown : .failed
+                }
+            } catch {
+                // A login that may not see the trip may not change it either, and the error names the login it needs.
+                if case .refused = error { throw error }
+                return .failed
             }
-            return await queries(on: client).complete(trip)
         }
     }
 }

@@ -79,7 +79,7 @@ struct SlowLookupTests {
         }
     }
 
-    @Test("without a reply, no zone, currency or age is assumed, and no passenger is moved unchecked")
+    @Test("without a reply, no zone, currency or age is assumed, and no check is skipped unasked")
     func down() async throws {
         try await TestSystem.with(["pricing"], environment: madrid) { system in
             let departs = "\(schedule) A --departs"
@@ -89,7 +89,11 @@ struct SlowLookupTests {
                 ("\(departs) 2099-01-01T10:00Z --base-fare 90", 2, "may still take effect"),
                 ("\(departs) 2020-01-01T10:00Z", 1, "1 January 2020, 10:00 UTC."),
                 ("change A --flight B --json", 2, "Nothing was sent; --doubles"),
-                ("change A --flight B --json --doubles", 2, "may still take effect"),
+                ("change A --flight B --json --doubles", 1, "unaccepted_warning"),
+                ("change A --flight B --json --doubles --yes", 2, "may still take effect"),
+                ("cancel A --json", 1, "trip could not be looked up"),
+                ("\(departs) 2099-01-01T10:00Z --origin Pasto", 1, "route could not be looked up"),
+                ("destination set Cali --base-fare 9 --tax 1 --pet-tax 3", 1, "destinations could not be looked up"),
                 (try importing(on: system), 2, "query.flight"),
             ]
             try await withThrowingDiscardingTaskGroup { group in
