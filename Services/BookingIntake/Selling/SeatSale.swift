@@ -23,21 +23,24 @@ enum SeatSale {
         return try storeExceptSeats(sale, on: connection) + repriced
     }
 
-    /// Creates a ``Sale`` with the holds that the requests name.
-    /// - Parameter seats: contains the requests' flights, whose locks must be held or queued.
+    /// Creates a ``Sale`` with the holds that the requests name, and the passengers with whom they are compared.
+    /// - Parameters:
+    ///   - seats: contains the requests' flights, whose locks must be held or queued.
+    ///   - replaced: the numbers of the bookings that the requests replace.
     static func begin(
-        to requests: [Sale.Request], of seats: Queued<SeatInventory>, logger: Logger,
+        to requests: [Sale.Request], of seats: Queued<SeatInventory>, replacing replaced: [Int] = [], logger: Logger,
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Sale {
         let named = requests.filter { $0.booking.status == .pending }.compactMap(\.hold)
         let lookup = HeldSeatRows.find(named, on: connection)
         let users = HoldUseRows.find(named, on: connection)
+        let seated = SeatedPassengerRows.find(for: requests, replacing: replaced, on: connection)
         let seats = try seats()
         let holds = try lookup(seats)
         let invalid = requests.compactMap(\.hold).filter { holds[$0] == nil }
-        let holdUsers = try users()
+        let (holdUsers, passengers) = (try users(), try seated())
         let ended = try HeldSeatRows.ended(among: invalid, logger: logger, on: connection)
-        return Sale(seats: seats, holds: holds, endedHolds: ended, holdUsers: holdUsers)
+        return Sale(seats: seats, holds: holds, endedHolds: ended, holdUsers: holdUsers, passengers: passengers)
     }
 
     /// Stores the used holds, the rejections and the prices. Only rejections need a round trip before the commit.
@@ -82,6 +85,7 @@ extension Sale.Request {
     init(_ new: StoredBooking, holder: String? = nil) {
         self.init(
             booking: new.booking, holdID: new.request.holdID, holder: holder,
-            destinationOffer: new.request.destinationOffer, isPromotionWithheld: new.request.isPromotionWithheld)
+            destinationOffer: new.request.destinationOffer, isPromotionWithheld: new.request.isPromotionWithheld,
+            comparedSeats: new.request.comparedSeats)
     }
 }

@@ -41,7 +41,8 @@ struct TripExchangeCommand: OrderedCommand {
 
         let party = inserted.map { Sale.Request($0, holder: received.sender) }
         let seats = work.state.seats
-        var sale = try SeatSale.begin(to: party, of: { seats }, logger: work.logger, on: connection)
+        var sale = try SeatSale.begin(
+            to: party, of: { seats }, replacing: replaced.map(\.number), logger: work.logger, on: connection)
         let isBooked = sale.decide(party, replacing: replaced, keepingFares: message.keepsFare)
         work.state.seats = sale.seats
         try SeatSale.storeExceptSeats(sale, on: connection)

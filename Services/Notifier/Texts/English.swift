@@ -6,6 +6,8 @@ import CarameloTime
 struct English: Wording {
     let language = "en"
     let invitation = "After your trip, tell us how it was:"
+    let goodTrip = "Have a good trip!"
+    let departurePassed = "The departure time has already passed."
     let earlierMark = "EARLIER DEPARTURE!"
     let cancelledMark = "CANCELLED:"
     let units = [(one: "day", many: "days"), (one: "hour", many: "hours"), (one: "minute", many: "minutes")]
@@ -40,7 +42,7 @@ struct English: Wording {
         case .welcome:
             "Thank you for your first booking: you are now part of our loyalty programme and earn points with every "
                 + "trip."
-        case .confirmed: "Your booking\(to) is confirmed. Have a good trip!"
+        case .confirmed: "Your booking\(to) is confirmed."
         case .rejected: "We could not confirm your booking\(to). \(cause(booking))"
         case .cancelled: "Your booking\(to) is cancelled, and the loyalty points for its price are withdrawn."
         case .seatLost:
@@ -52,7 +54,7 @@ struct English: Wording {
         case .otherFlight: "Your booking\(to) is moved to another flight:\(flight). Its price stays the same."
         case .otherDeparture: "Your flight\(flight)\(to) departs at another time. Your seat is kept."
         case .changed: "Your booking\(to) is changed. Its price stays the same."
-        case .exchanged: "Your trip is changed: your new booking\(to) is confirmed. Have a good trip!"
+        case .exchanged: "Your trip is changed: your new booking\(to) is confirmed."
         case .replaced: "Your booking \(booking.bookingNumber) is replaced by a new booking, and is no longer valid."
         case .nothingLeft: "You have no other upcoming flight on this trip."
         case .alternatives: "If that does not suit you, please contact us or whoever sold you the ticket."
@@ -101,7 +103,7 @@ struct English: Wording {
         case .saleClosed: "The flight you asked for is not on sale."
         case .noPromotion: "The promotion does not apply to this booking."
         case .priceChanged: "The price changed before we could book."
-        case .holdUsed: "This passenger already has a booking on this flight."
+        case .alreadySeated, .holdUsed: "This passenger already has a booking on this flight."
         default: ""
         }
     }

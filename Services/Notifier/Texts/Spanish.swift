@@ -6,6 +6,8 @@ import CarameloTime
 struct Spanish: Wording {
     let language = "es"
     let invitation = "Después del viaje, cuéntenos cómo le fue:"
+    let goodTrip = "¡Buen viaje!"
+    let departurePassed = "La hora de salida ya pasó."
     let earlierMark = "¡SALE ANTES!"
     let cancelledMark = "CANCELADO:"
     let units = [(one: "día", many: "días"), (one: "hora", many: "horas"), (one: "minuto", many: "minutos")]
@@ -40,7 +42,7 @@ struct Spanish: Wording {
         case .welcome:
             "Gracias por su primera reserva: ya hace parte de nuestro programa de fidelidad y gana puntos con cada "
                 + "viaje."
-        case .confirmed: "Su reserva\(to) está confirmada. ¡Buen viaje!"
+        case .confirmed: "Su reserva\(to) está confirmada."
         case .rejected: "No pudimos confirmar su reserva\(to). \(cause(booking))"
         case .cancelled: "Su reserva\(to) queda cancelada, y los puntos de su precio se anulan."
         case .seatLost:
@@ -52,7 +54,7 @@ struct Spanish: Wording {
         case .otherFlight: "Su reserva\(to) pasó a otro vuelo:\(flight). El precio sigue igual."
         case .otherDeparture: "Su vuelo\(flight)\(to) sale a otra hora. Su puesto se mantiene."
         case .changed: "Su reserva\(to) quedó modificada. El precio sigue igual."
-        case .exchanged: "Su viaje quedó modificado: su nueva reserva\(to) está confirmada. ¡Buen viaje!"
+        case .exchanged: "Su viaje quedó modificado: su nueva reserva\(to) está confirmada."
         case .replaced: "Su reserva \(booking.bookingNumber) fue reemplazada por una nueva y ya no es válida."
         case .nothingLeft: "No le queda ningún otro vuelo en este viaje."
         case .alternatives: "Si no le sirve, comuníquese con nosotros o con quien le vendió el tiquete."
@@ -101,7 +103,7 @@ struct Spanish: Wording {
         case .saleClosed: "El vuelo pedido no está a la venta."
         case .noPromotion: "La promoción no aplica a esta reserva."
         case .priceChanged: "El precio cambió antes de que pudiéramos reservar."
-        case .holdUsed: "Este pasajero ya tiene una reserva en este vuelo."
+        case .alreadySeated, .holdUsed: "Este pasajero ya tiene una reserva en este vuelo."
         default: ""
         }
     }

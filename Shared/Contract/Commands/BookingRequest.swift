@@ -41,6 +41,9 @@ public struct BookingRequest: FieldTable {
     /// The id of a ``SeatHold`` of the same publisher, from which the request takes its seat and its fare. If the hold
     /// has ended, the request is rejected rather than sold at a higher price.
     public var holdID: String?
+    /// If true, the request is rejected with `already_seated` if a passenger of the same name and age has a seat on the
+    /// flight. It has no effect without a flight.
+    public var unlessSeated: Bool?
     /// The passenger's phone number, up to 32 characters.
     public var phone: String?
     /// The language of the passenger's mails, as a tag such as `es` or `en-US`. Any language other than Spanish and
@@ -71,7 +74,7 @@ public struct BookingRequest: FieldTable {
     public var customerKey: String { email.lowercased() }
 
     /// A stable hash that distinguishes a duplicate from a different request with the same id. It excludes
-    /// `request_id`, `expected_total`, `hold_id`, `phone` and `language`.
+    /// `request_id`, `expected_total`, `hold_id`, `unless_seated`, `phone` and `language`.
     ///
     /// The hash covers normalised values. It therefore does not depend on white space in the JSON, the order of
     /// members, `9.0` instead of `9`, the spelling of field names, unknown fields, the UTC offset of a time, or the
@@ -87,6 +90,7 @@ public struct BookingRequest: FieldTable {
     static let checkoutFields = [
         MessageField("expected_total", \Self.expectedTotal, Rules.total),
         MessageField("hold_id", \Self.holdID, Rules.requestID),
+        MessageField("unless_seated", \Self.unlessSeated, Rules.flag),
         MessageField("phone", unlessBlank: \Self.phone, Rules.phone),
         MessageField("language", unlessBlank: \Self.language, Rules.mailLanguage),
     ]

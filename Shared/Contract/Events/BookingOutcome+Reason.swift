@@ -13,6 +13,8 @@ extension BookingOutcome {
         public static let expired: Self = "expired"
         /// The destination is not registered.
         public static let unknownDestination: Self = "unknown_destination"
+        /// The request has `unless_seated`, and a passenger of its name and age has a seat on the flight.
+        public static let alreadySeated: Self = "already_seated"
         /// The passenger has already used the request's hold on this flight.
         public static let holdUsed: Self = "hold_used"
         /// The flight is not scheduled.
@@ -38,15 +40,16 @@ extension BookingOutcome {
 
         /// The reasons for a rejection that this release knows, in the order of the checks.
         package static let rejections: [Self] = [
-            .invalidRequest, .expired, .unknownDestination, .holdUsed, .unknownFlight, .flightCancelled,
-            .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .noPromotion, .priceChanged, .group,
+            .invalidRequest, .expired, .unknownDestination, .alreadySeated, .holdUsed, .unknownFlight,
+            .flightCancelled, .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .noPromotion, .priceChanged,
+            .group,
         ]
 
         /// Whether a registered flight was checked, and could not be sold as requested.
         package var concernsKnownFlight: Bool {
             [
-                .holdUsed, .flightCancelled, .wrongDestination, .flightDeparted, .saleClosed, .flightFull, .noPromotion,
-                .priceChanged,
+                .alreadySeated, .holdUsed, .flightCancelled, .wrongDestination, .flightDeparted, .saleClosed,
+                .flightFull, .noPromotion, .priceChanged,
             ].contains(self)
         }
 

@@ -9,8 +9,8 @@ package struct CommandRoutes: Sendable {
                 The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
                 is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
                 duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-                `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
-                is answered even if it has unknown fields.
+                `expected_total`, `hold_id`, `unless_seated`, `phone` or `language`; the values of the first request
+                apply. A duplicate is answered even if it has unknown fields.
 
                 A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
                 `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
@@ -23,6 +23,7 @@ package struct CommandRoutes: Sendable {
                 | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
                 | `expired` | arrived after its `expires_at` |
                 | `unknown_destination` | names a destination that is not registered |
+                | `already_seated` | has `unless_seated`, and a passenger of this name and age is on the flight |
                 | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
                 | `unknown_flight` | names a flight that is not scheduled |
                 | `flight_cancelled` | names a flight that was cancelled |
@@ -189,6 +190,7 @@ package struct CommandRoutes: Sendable {
                 - `seats_taken`: the destination or the origin would be replaced or removed while seats are taken or
                   held. The letter case and accents of the origin can be corrected.
                 - `flight_cancelled`: the flight was cancelled.
+                - `flight_changed`: the flight's values are not those in `replaces`.
                 - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
                   or the reverse. `"force": true` overrides this check.
                 """))
@@ -209,9 +211,10 @@ package struct CommandRoutes: Sendable {
             details: """
                 A single transaction moves the flight's bookings, in order of booking number, to the first flight in
                 `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats.
-                Nobody is moved to a flight on which that passenger already has a seat. The remaining bookings are
-                cancelled, or rejected if they are still pending; `trip.exchange` can replace them later. Each flight in
-                `move_to` must have the same destination and, if both flights have an origin, the same origin.
+                Nobody is moved to a flight on which that passenger already has a seat; among namesakes, each seat
+                counts for one. The remaining bookings are cancelled, or rejected if they are still pending;
+                `trip.exchange` can replace them later. Each flight in `move_to` must have the same destination and, if
+                both flights have an origin, the same origin.
 
                 A group moves together or not at all, except to join a member who is on the new flight. A child under 12
                 whose own group has no adult on the flight stays with all bookings under its e-mail address, unless
@@ -235,7 +238,9 @@ package struct CommandRoutes: Sendable {
                 former address of a booking matches, only that address is erased.
 
                 `request_ids` limits the erasure to some bookings of the address, and to those that they have replaced.
-                If one of them does not have the address, the command is refused with `not_found`.
+                If one of them does not have the address, the command is refused with `not_found`. Without `email`,
+                these bookings are erased regardless of their addresses. A passenger's other bookings in the same trip
+                are erased too if they have that passenger's former address.
 
                 The dead letters that concern the erased bookings or contain the address are purged. The erasure is
                 complete when the reply has arrived and these lists are empty:
@@ -243,12 +248,15 @@ package struct CommandRoutes: Sendable {
                 - `upcoming`: confirmed bookings whose flights have not departed. They and their dead letters stay.
                   With `"force": true` they are erased, and are listed for information only.
                 - `pending`: bookings without an outcome. They stay; send a new command later.
-                - `letters`: dead letters that stay, because they also concern other people.
+                - `letters`: dead letters that stay, because they may also concern other people.
+                - `related`: bookings of other trips that have an erased passenger's name and former address. If they
+                  are the person's, erase them with `request_ids`.
 
                 With `preview` or `dry_run`, the reply only reports what would happen. If no reply arrives, send the
                 command again with the same `message_id`, because its dead letters may not have been purged.
 
-                For 30 days, a command that is sent again with its `message_id` erases no further booking.
+                For 30 days, a command that is sent again with its `message_id` erases no further booking, and purges
+                no later dead letter. A command with a new `message_id` also completes the address's earlier erasures.
                 """))
 
     package let seatsHold = TypedRoute(

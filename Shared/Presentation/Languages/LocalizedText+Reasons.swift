@@ -15,6 +15,8 @@ extension BookingOutcome.Reason {
         case .flightFull: LocalizedText("the flight is full", "el vuelo está lleno")
         case .group:
             LocalizedText("another passenger of the group can't be booked", "otra persona del grupo no tiene puesto")
+        case .alreadySeated:
+            LocalizedText("the passenger already has a seat on the flight", "el pasajero ya tiene puesto en el vuelo")
         case .holdUsed:
             LocalizedText("the passenger has already used the hold", "el pasajero ya usó el puesto apartado")
         case .saleClosed: LocalizedText("the flight is not on sale", "el vuelo no está en venta")

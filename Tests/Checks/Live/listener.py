@@ -160,7 +160,7 @@ def _assert_valid_bundle(name: str, message: dict) -> None:
             event["email"] = "unmailed@example.com"
         if name == "booking.rejected":
             event = {"destination": "unregistered ones are left out", "reason": "group", **event}
-            # Without an address, the rejection for another price than the expected one, or for a used hold, is not mailed.
-            if event["reason"] in ("price_changed", "no_promotion", "hold_used") or "group_id" in event:
+            # Without an address, the rejection for another price than the expected one, or for a passenger who has a seat, is not mailed.
+            if event["reason"] in ("price_changed", "no_promotion", "already_seated", "hold_used") or "group_id" in event:
                 event.setdefault("email", "unmailed@example.com")
         _assert_valid(event, name)

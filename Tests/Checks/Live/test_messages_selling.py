@@ -72,6 +72,7 @@ def test_rejections(client, sold):
     outdated = seat_request("outdated", "outbound", expected_total=FARE + TAX)
     for request, reason, total in ((outdated, "price_changed", 2 * FARE + TAX),
                                    (seat_request("again", "outbound", hold_id="trip"), "hold_used", None),
+                                   (seat_request("seated", "outbound", unless_seated=True), "already_seated", None),
                                    (seat_request("late", "closed"), "sale_closed", None)):
         answer = client.assert_answer("booking.request", request, status="rejected", reason=reason, current_total=total)
         client.assert_event("booking.rejected", answer)

@@ -13,9 +13,9 @@ TEXTS = (ROOT / "docs/integrating/texts.md").read_text(encoding="utf-8")
 COMMON = CONTRACT.files["schemas/common.json"]["$defs"]
 LETTER_HEADERS = CONTRACT.files["schemas/dead-letter.headers.json"]["properties"]
 # Customers never see these codes, so the page of texts names them without a text.
-OPERATOR_CODES = {"seats_below_taken", "seats_taken", "tariff_changed", "wrong_state"}
+OPERATOR_CODES = {"seats_below_taken", "seats_taken", "flight_changed", "tariff_changed", "wrong_state"}
 # A quote's `reason` can be any reason for a rejection except these.
-NOT_IN_A_QUOTE = {"invalid_request", "expired", "unknown_destination", "hold_used", "price_changed", "group"}
+NOT_IN_A_QUOTE = {"invalid_request", "expired", "unknown_destination", "already_seated", "hold_used", "price_changed", "group"}
 # Other enumerations: the Swift file in Shared/Contract, the type, the schema, and the field or definition.
 ENUMERATIONS = [
     ("Commands/Comments", "Sentiment", "query.comments", "sentiment"),

@@ -17,6 +17,8 @@ struct Sale {
         var keepsFareOf: Booking?
         /// Whether the request replaces a booking that had the promotion.
         var replacesPromotion = false
+        /// For a request with `unless_seated`, the seats among which its passenger must have none.
+        var comparedSeats: SeatedPassengers.Scope?
 
         var hold: HeldSeats.Key? {
             guard let holdID, let publisher = holder ?? booking.publisher, let flight = booking.flightID else {
@@ -41,6 +43,8 @@ struct Sale {
     var endedHolds: [HeldSeats.Key: FareAmounts] = [:]
     /// The passengers who have already booked with each named hold.
     var holdUsers: [HeldSeats.Key: Set<HoldUser>] = [:]
+    /// The passengers who have a seat, including those whom this sale has booked so far.
+    var passengers = SeatedPassengers()
     /// The hold that each booked request has named, by booking number.
     private(set) var holdUses: [Int: HeldSeats.Key] = [:]
     /// The rejected requests, by booking number.
@@ -63,7 +67,11 @@ struct Sale {
                 seated.append(request)
             }
         }
-        if seated.count == party.count { return true }
+        if seated.count == party.count {
+            // The members of a party are not compared with each other.
+            for request in seated { passengers.add(request.booking) }
+            return true
+        }
         for request in seated {
             let isHeld = prices.removeValue(forKey: request.booking.number)?.hold != nil
             seats.freeSeat(on: request.booking.flightID, isHeld: isHeld)
@@ -74,9 +82,11 @@ struct Sale {
             rejections[request.booking.number] = Rejection(reason: .group)
         }
         // A mail about these rejections would only confuse: the shop shows the new price to the customer, and a
-        // passenger who has used the hold has a booking.
+        // passenger who is seated or has used the hold has a booking.
         let reasons = party.map { rejections[$0.booking.number]?.reason }
-        if [.priceChanged, .noPromotion, .holdUsed].contains(where: reasons.contains) { omitMails(to: party) }
+        if [.priceChanged, .noPromotion, .alreadySeated, .holdUsed].contains(where: reasons.contains) {
+            omitMails(to: party)
+        }
         return false
     }
 
@@ -132,9 +142,10 @@ struct Sale {
         let namedHold = request.hold.flatMap { holds[$0] }
         let hold = namedHold.flatMap { $0.remaining > 0 ? $0 : nil }
         let heldFare = namedHold?.fare ?? request.hold.flatMap { endedHolds[$0] }
-        if let key = request.hold {
-            if heldFare == nil, booking.promisedTotal == nil { return .unknownHold }
-            if holdUsers[key]?.contains(HoldUser(booking)) == true { return Rejection(reason: .holdUsed) }
+        if request.hold != nil, heldFare == nil, booking.promisedTotal == nil { return .unknownHold }
+        if passengers.excludes(request) { return Rejection(reason: .alreadySeated) }
+        if let key = request.hold, holdUsers[key]?.contains(HoldUser(booking)) == true {
+            return Rejection(reason: .holdUsed)
         }
         let former = request.keepsFareOf
         let keepsSeat = former?.hasLostSeat == false

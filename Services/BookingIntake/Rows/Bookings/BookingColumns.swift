@@ -15,6 +15,13 @@ struct NewBooking: Sendable {
     var groupID: String?
     /// Whether the sender waits for the outcome at a ``ReplyAddress``.
     var hasReplyAddress = false
+
+    /// The seats with which `unless_seated` compares the request; nil without that field. A publisher must not learn
+    /// who flies with other sellers.
+    var comparedSeats: SeatedPassengers.Scope? {
+        guard request.contents.unlessSeated == true, let flight = request.contents.flightID else { return nil }
+        return SeatedPassengers.Scope(flight: StoredKey(flight), publisher: hasNameInKey ? publisher : nil)
+    }
 }
 
 extension StoredBooking {

@@ -27,6 +27,8 @@ final class StoredBooking: Sendable {
         var destinationOffer: [PriceStep]?
         /// For a booking that was just inserted, whether it claims a promotion that its publisher's terms do not allow.
         var isPromotionWithheld = false
+        /// For a booking with `unless_seated` that was just inserted, the seats with which it is compared.
+        var comparedSeats: SeatedPassengers.Scope?
     }
 
     /// The confirmation or rejection.
@@ -111,7 +113,7 @@ final class StoredBooking: Sendable {
             expiresAt: contents.expiresAt, hashIncludesFieldAliases: true,
             problems: try row.optionalString("problems"),
             hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID, destinationOffer: try row.steps(),
-            isPromotionWithheld: contents.hasPromotion == true && !mayClaimPromotion)
+            isPromotionWithheld: contents.hasPromotion == true && !mayClaimPromotion, comparedSeats: new.comparedSeats)
         decision = try row.optionalTime("settled_ms").map { Decision(at: $0, epoch: epoch) }
         cancellation = nil
         customer = booking.email?.lowercased()

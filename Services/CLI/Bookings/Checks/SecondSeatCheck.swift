@@ -10,25 +10,32 @@ import CarameloContract
 struct SecondSeatCheck: ParsableArguments {
     static let unavailable =
         "The flight's passengers could not be looked up. Nothing was sent; --doubles skips this check."
+    static let advice =
+        "Another sale has just given the passenger a seat, which `bookings find` shows. To give a second seat, repeat "
+        + "the command with --doubles, and not with the same --id."
 
     @Flag(help: "Give a seat to a passenger who seems to have one on that flight already.")
     var doubles = false
 
-    /// Checks a sale, whose data may have been typed differently the first time.
+    /// Checks a sale, whose data may have been typed differently the first time. The lookup misses sales that are under
+    /// way, so booking-intake must check again.
     /// - Parameter ids: the request id of each ticket.
-    func check(selling tickets: [Ticket], ids: [String], _ broker: Broker) async throws {
-        if doubles { return }
+    /// - Returns: the indices of the tickets that need `unless_seated`, as the user has not accepted a second seat.
+    func check(selling tickets: [Ticket], ids: [String], _ broker: Broker) async throws -> [Int] {
+        if doubles { return [] }
         let results = try await lookUp(zip(tickets, ids).map { AlikeQuery.Row($0, ids: [$1]) }, broker)
         // The services book nothing for an id that is in use.
-        if results.contains(where: { !$0.named.isEmpty || !$0.foreign.isEmpty }) { return }
+        if results.contains(where: { !$0.named.isEmpty || !$0.foreign.isEmpty }) { return Array(tickets.indices) }
+        let seats = results.map { $0.similar?.first(where: \.isActive) }
         let warnings = tickets.indices.compactMap { index in
             let ticket = tickets[index]
-            if let booking = results[index].similar?.first(where: \.isActive) { return Self.warning(ticket, booking) }
+            if let booking = seats[index] { return Self.warning(ticket, booking) }
             let earlier = tickets[..<index].filter { $0.flight == ticket.flight }.compactMap(\.passenger)
             let isRepeated = earlier.contains { ticket.passenger?.isSame(as: $0) == true }
             return isRepeated ? "\((ticket.name ?? "").shown) is named twice." : nil
         }
         try requireConsent(despite: warnings, broker)
+        return tickets.indices.filter { seats[$0] == nil }
     }
 
     /// Checks a move. Passengers who are both booked already are one person only if all their data is equal.

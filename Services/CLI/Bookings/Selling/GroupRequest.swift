@@ -74,6 +74,7 @@ extension Broker {
         if group.bookings.contains(where: { $0.reason == .noPromotion }) {
             Output.error.line(FareOptions.fullPriceAdvice)
         }
+        if group.bookings.contains(where: { $0.reason == .alreadySeated }) { Output.error.line(SecondSeatCheck.advice) }
         guard let destination, group.bookings.contains(where: { $0.reason == .unknownDestination }) else { return }
         await suggestDestination(for: destination, by: client)
     }

@@ -75,13 +75,27 @@ extension Request {
         }
     }
 
+    /// A warning if nobody of the sale is old enough to accompany its children.
+    var childWarnings: [String] {
+        let passengers = [(names.last ?? "", age)] + companions.map { ($0.name, $0.age) }
+        let ages = passengers.compactMap { Int($0.1) }.filter { $0 >= 0 }
+        guard !flights.isEmpty, ages.count(where: Infant.isInfant) == passengers.count else { return [] }
+        let children = passengers.map { "\($0) (age \($1))" }.joined(separator: ", ")
+        return ["This sale has only children on \(flightIDs.joined(separator: ", ")): \(children)."]
+    }
+
     /// - Parameter id: the id of the request or of the group.
-    func checkForSecondSeats(_ requests: [Fields], id: String) async throws {
+    /// - Returns: the requests, with `unless_seated` where the passenger must not get a second seat.
+    func checkedForSecondSeats(_ requests: [Fields], id: String) async throws -> [Fields] {
         let tickets = requests.compactMap { try? BookingRequest.read(JSON.encode($0)).valid }.map { Ticket($0) }
         // An invalid request takes no seat, and makes its whole group fail.
-        guard tickets.count == requests.count else { return }
+        guard tickets.count == requests.count else { return requests }
         let ids = requests.count == 1 ? [id] : requests.indices.map { Broker.memberID(at: $0, of: id) }
-        try await secondSeats.check(selling: tickets, ids: ids, broker)
+        var checked = requests
+        for index in try await secondSeats.check(selling: tickets, ids: ids, broker) {
+            checked[index]["unless_seated"] = .flag(true)
+        }
+        return checked
     }
 
     /// Refuses requests that the services would reject as invalid.

@@ -30,9 +30,10 @@ struct Request: AsyncParsableCommand {
 
             A passenger who may already have a seat on the flight is not booked without --doubles. \
             Repeating a request with the same --id creates no duplicate, and shows the current state. An \
-            undeliverable address or flights that don't connect cause a warning: a terminal asks, and a script stops \
-            unless it has --yes. A sale with several flights shows its total on a terminal, and takes place only at \
-            that total. On each flight, all passengers pay what the last of their seats costs.
+            undeliverable address, flights that don't connect, or a flight for children under 12 alone cause a \
+            warning: a terminal asks, and a script stops unless it has --yes. A sale with several flights shows its \
+            total on a terminal, and takes place only at that total. On each flight, all passengers pay what the last \
+            of their seats costs.
 
             Examples:
               bookings request --name "Ana Gómez" --age 34 --email ana@example.com \\
@@ -102,10 +103,12 @@ struct Request: AsyncParsableCommand {
         ]
         try ConfirmationPrompt.accepting(confirmation.yes || dryRun).check(address: email, broker)
         let (legs, warnings) = try await legs()
-        let typed = requests(on: legs, sharing: shared)
+        var typed = requests(on: legs, sharing: shared)
         if !isSentAsTyped { try check(typed) }
-        if !dryRun, !flights.isEmpty { try await checkForSecondSeats(typed, id: requestID) }
-        guard let requests = try await approve(typed, expecting: total, despite: warnings) else { return }
+        if !dryRun, !flights.isEmpty { typed = try await checkedForSecondSeats(typed, id: requestID) }
+        guard let requests = try await approve(typed, expecting: total, despite: warnings + childWarnings) else {
+            return
+        }
         if requests.count > 1 {
             return try await broker.requestGroup(requestID, requests, to: destinations.last, isWaiting: !noWait)
         }
@@ -137,6 +140,7 @@ struct Request: AsyncParsableCommand {
             await broker.queries(on: client).summary(of: booking).show()
             broker.adviseFlight(to: destinations.last, after: booking.outcome?.problems ?? [])
             if booking.outcome?.reason == .noPromotion { Output.error.line(FareOptions.fullPriceAdvice) }
+            if booking.outcome?.reason == .alreadySeated { Output.error.line(SecondSeatCheck.advice) }
             if booking.outcome?.reason == .unknownDestination {
                 await broker.suggestDestination(for: destinations.last ?? "", by: client)
             }

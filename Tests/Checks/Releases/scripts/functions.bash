@@ -16,6 +16,8 @@ book() {
     [[ " $* " == *" --destination "* ]] || options+=(--destination Cali)
     # The scripts seat the same passenger repeatedly.
     [[ " $* " != *" --flight "* ]] || options+=(--doubles)
+    # They also seat children alone.
+    [[ " $* " != *" --flight "* || " $* " != *" --age "[0-9]" "* ]] || options+=(--yes)
     bookings request --json --id "$1" "${options[@]}" "${@:2}"
 }
 

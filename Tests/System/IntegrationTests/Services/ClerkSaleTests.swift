@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloPostgres
 import CarameloSupport
 import Foundation
 import Testing
@@ -17,6 +18,32 @@ struct ClerkSaleTests {
                 try await system.command("flight schedule \(values) --base-fare 100000 --tax 0")
             }
             try await body(system)
+        }
+    }
+
+    @Test("a sale for children alone needs --yes")
+    func children() async throws {
+        try await withFlights { system in
+            let children = "request --name Eva --age 11 --email m@example.com --with Leo,0 --flight OUT"
+            #expect(try await system.command(children, status: 1).contains("only children on OUT"))
+            try await system.command("\(children) --yes")
+            try await system.command("request --name Li --age 12 --email li@example.com --with Bo,3 --flight OUT")
+            #expect(try await system.bookings() == 4)
+        }
+    }
+
+    @Test("a sale that is repeated while it waits takes no second seat")
+    func repeatedSale() async throws {
+        try await withFlights { system in
+            let database = PostgresConnection(url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
+            try await database.execute(script: "BEGIN; SELECT FROM flights FOR UPDATE")
+            for sale in [family, "request --name Li --age 30 --email li@example.com"] {
+                for _ in 0..<2 { try await system.command("\(sale) --flight OUT --no-wait") }
+            }
+            await database.close()
+            try await eventually("all requests are decided") { try await system.bookings("status <> 'pending'") == 6 }
+            #expect(try await system.bookings("status = 'confirmed'") == 3)
+            #expect(try await system.bookings("reason = 'already_seated'") == 3)
         }
     }
 
