@@ -57,6 +57,9 @@ document:
       begin with `x_`, `$`, `@` or `_` are free for your own use. In replies and events, ignore the fields that you do not
       know.
 
+      **Unset values.** A time before 1971 in a command is `invalid_request`. The nil UUID counts as no `message_id`.
+      Without a `message_id`, a CloudEvent's `source` and `id` identify its duplicates.
+
       **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
       gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
       Buffers, AMQP 1.0 string and binary values, and kombu's typed values. The query body `[]` is treated as `{}`.
@@ -135,6 +138,7 @@ codes:
   too_many_holds: The publisher would hold more seats than its terms or `HOLD_MAX_SEATS` allow. Ask the airline.
   seats_below_taken: The new number of seats is less than the number of seats taken or held.
   seats_taken: The flight's destination or origin cannot be replaced, because seats are taken or held.
+  flight_changed: The flight does not have the values in `replaces`. Get it with `query.flight`, and decide again.
   tariff_changed: The stored tariff is not the revision in `replaces`. Get it with `query.tariff`, and edit it again.
   request_id_reused: >-
     The id was already used with different contents, belongs to another publisher's verified or erased booking, or

@@ -21,7 +21,9 @@ extension CommandInbox {
         }
         let fingerprints = batch.map(\.fingerprint)
         let repeats = batch.prefix(while: \.isRepeat).count
-        let isAnonymous = first.message.messageID == nil && first.message.correlationID == nil
+        let isAnonymous = [first.message.messageID, first.message.correlationID].allSatisfy {
+            MessageID.ifSet($0) == nil
+        }
         let appended = try await database.inTransaction { connection throws(PostgresError) -> PostgresRows? in
             let lease = try connection.run(
                 """

@@ -29,7 +29,7 @@ struct LetterAPI: Sendable {
     var handlers: [Handler] {
         LetterOperation.allCases.map { operation in
             Handler(RouteTable.route(of: operation)) { received in
-                let id = Self.actionID(received.delivery.message)
+                let id = Self.actionID(received.delivery)
                 var request = received.message
                 request.by = request.by.map(received.author(claiming:))
                 return received.reply(try await perform(operation, request, id))
@@ -39,8 +39,8 @@ struct LetterAPI: Sendable {
 
     /// Derives the action's id from `message_id`. A long id is hashed, because a bulk edit appends a suffix and AMQP
     /// allows only 255 bytes.
-    private static func actionID(_ message: AMQPMessage) -> String {
-        guard let id = message.messageID, !id.isEmpty else { return MessageID.random() }
+    private static func actionID(_ delivery: Delivery) -> String {
+        guard let id = delivery.stableID else { return MessageID.random() }
         return id.utf8.count > 200 ? LetterID(hashOf: [Array(id.utf8)]).description : id
     }
 

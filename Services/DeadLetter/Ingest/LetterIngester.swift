@@ -125,7 +125,7 @@ struct LetterIngester: Sendable {
     /// Whether this is the first delivery of a message that has neither a `message_id` nor a letter id. Such a message
     /// is never deduplicated.
     private static func isNeverDuplicate(_ delivery: Delivery) -> Bool {
-        !delivery.isRepeat && delivery.message.messageID?.isEmpty != false
+        !delivery.isRepeat && MessageID.ifSet(delivery.message.messageID) == nil
             && delivery.trusted.headers[FailureHeader.letter] == nil
     }
 

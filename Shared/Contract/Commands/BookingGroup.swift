@@ -24,8 +24,9 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
         for (index, object) in (objects ?? []).enumerated() {
             var member = Fields(object, named: BookingRequest.fieldNames)
             if member.required("request_id", Rules.requestID) != nil {
-                requests.append(ReceivedRequest(object))
-                try DryRun.refuse(in: object, unknown: member.unknown, prefix: "requests[\(index)].")
+                let request = ReceivedRequest(object)
+                requests.append(request)
+                try DryRun.refuse(in: object, unknown: request.problems, prefix: "requests[\(index)].")
             } else {
                 fields.report(member.allProblems, in: "requests[\(index)]")
             }

@@ -69,6 +69,14 @@ package enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible 
         return isMassTransit || envelope(object) != nil
     }
 
+    /// The `source` and `id` of a CloudEvent in structured mode; nil for any other body.
+    package static func cloudEvent(_ body: [UInt8]) -> (source: String, id: String)? {
+        guard let object = try? JSON.parse(body), envelope(object)?.kind == .cloudEvents,
+            let id = object["id"]?.string
+        else { return nil }
+        return (object["source"]?.string ?? "", id)
+    }
+
     private static func envelope(_ object: JSON.Object) -> Layer? {
         if let message = object["message"], message.kind == .object, object["messageType"]?.kind == .array {
             return Layer(kind: .massTransit, contents: Array(message.spelling))

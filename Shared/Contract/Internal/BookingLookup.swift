@@ -16,7 +16,7 @@ package struct BookingLookup: FieldTable {
 
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("trip_at", \Self.tripAt, Rules.time),
+        MessageField("trip_at", \Self.tripAt, Rules.anyTime),
     ]
 }
 

@@ -20,7 +20,7 @@ public struct BookingQuery: TableMessage {
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("with_trip", \Self.withTrip, Rules.flag),
-        MessageField("trip_at", \Self.tripAt, Rules.time),
+        MessageField("trip_at", \Self.tripAt, Rules.anyTime),
         MessageField("batch", list: \Self.batch, .objects(1...BookingLookup.maxBatchSize, each: "with request_id")),
     ]
 }

@@ -66,8 +66,8 @@ public struct TariffRule: FieldTable, Decodable {
     private static let conditions = [
         MessageField("origin", \Self.origin, Rules.destination),
         MessageField("destination", \Self.destination, Rules.destination),
-        MessageField("departs_from", \Self.departsFrom, Rules.day),
-        MessageField("departs_to", \Self.departsTo, Rules.day),
+        MessageField("departs_from", \Self.departsFrom, Rules.realDay),
+        MessageField("departs_to", \Self.departsTo, Rules.realDay),
         MessageField("weekdays", \Self.weekdays, Rules.weekdays),
         MessageField("sold_from", \Self.soldFrom, Rules.time),
         MessageField("sold_until", \Self.soldUntil, Rules.time),

@@ -142,7 +142,7 @@ struct Fields {
     private mutating func checked<Value>(_ value: JSON.Value, _ field: String, _ rule: Rule<Value>) -> Value? {
         if let result = rule.read(value) { return result }
         if spellings != nil, let untyped = value.untyped { return checked(untyped, field, rule) }
-        report(field, "must be \(rule.expectation)", rule.problemCode(value))
+        report(field, rule.explanation(of: value), rule.problemCode(value))
         return nil
     }
 
@@ -154,6 +154,9 @@ struct Fields {
             Unreadable(.noRequestID, "request_id \(text)", Problem(field: "request_id", problem: text, code: code))
         }
         guard let value = fields["request_id"] else {
+            if !Packaging.isEnvelope(object), let envelope = fields.spellings?.envelope {
+                throw error("is missing; \(UnknownFields.reported(envelope)) \(UnknownFields.enveloping)", .missing)
+            }
             throw Packaging.explain(error("is missing", .missing), of: object.bytes, except: .names)
         }
         if fields.optional("request_id", Rules.requestID) != nil { return }

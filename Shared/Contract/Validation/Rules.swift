@@ -8,6 +8,8 @@ struct Rule<Value: Sendable>: Sendable {
     let read: @Sendable (JSON.Value) -> Value?
     /// Returns the text that represents a value in comparisons and in stored hashes.
     private(set) var comparisonText: @Sendable (Value) -> String = { $0 as? String ?? "\($0)" }
+    /// Describes a value for which `expectation` would hide the cause; nil for any other value.
+    private(set) var advice: @Sendable (JSON.Value) -> String? = { _ in nil }
 
     /// By default, an invalid string is classified as `malformed`, and any other invalid value as `wrongType`.
     init(
@@ -16,6 +18,16 @@ struct Rule<Value: Sendable>: Sendable {
         read: @escaping @Sendable (JSON.Value) -> Value?
     ) {
         (self.expectation, self.problemCode, self.read) = (expectation, problemCode, read)
+    }
+
+    /// Returns the rule for an instruction. It refuses what serializers write for an unset time, such as the year 1 of
+    /// Go and .NET, or the beginning of 1970.
+    fileprivate func refusingUnset(_ isUnset: @escaping @Sendable (Value) -> Bool) -> Rule {
+        var rule = Rule(expectation: expectation, problemCode: { read($0) == nil ? problemCode($0) : .outOfRange }) {
+            read($0).flatMap { isUnset($0) ? nil : $0 }
+        }
+        rule.advice = { read($0) == nil ? nil : "lies before 1971, like a serializer's unset value: omit it or set it" }
+        return rule.comparing(comparisonText)
     }
 
     /// Returns the rule with a different `comparisonText`.
@@ -175,10 +187,16 @@ enum Rules {
     static let flightID = Rule.text(1...100)
     static let flag = Rule<Bool>(expectation: "true or false", problemCode: { _ in .wrongType }) { $0.bool }
         .comparing { String($0) }
-    static let time = Rule<Timestamp>(expectation: "an RFC 3339 time like 2026-11-21T10:00:00Z") {
+    /// A time that selects or describes something. An instruction needs ``time``.
+    static let anyTime = Rule<Timestamp>(expectation: "an RFC 3339 time like 2026-11-21T10:00:00Z") {
         $0.string.flatMap(Timestamp.init)
     }.comparing { String($0.milliseconds) }
     static let day = Rule<Day>(expectation: "a date like 2026-11-21") { $0.string.flatMap { Day($0) } }
+    private static let firstRealYear = 1971
+    static let time = anyTime.refusingUnset { Day(of: $0).year < firstRealYear }
+    /// A day in an instruction.
+    static let realDay = day.refusingUnset { $0.year < firstRealYear }
+    static let object = Rule<JSON.Object>(expectation: "an object", problemCode: { _ in .wrongType }) { $0.object }
     static let forecastDays = Rule.integer(1...60)
     /// A page cursor that is a positive number, or an empty string for the first page.
     static let numericCursor = Rule<String>(expectation: "the value of next from the previous page") {

@@ -13,8 +13,10 @@ struct Spellings {
     private(set) var unknown: [String] = []
     /// The names of the message's fields.
     let fields: [String]
+    private let object: JSON.Object
 
     init(of object: JSON.Object, fields: [String]) {
+        self.object = object
         self.fields = fields
         var inexactNames: [String] = []
         var valuesByName: [String: JSON.Value] = [:]
@@ -47,6 +49,23 @@ struct Spellings {
             if let earlier = values.updateValue(value, forKey: field), earlier.canonical != value.canonical {
                 conflicts.insert(field)
             }
+        }
+    }
+
+    /// The unknown member that seems to contain the message, such as Debezium's `payload`; nil if there is none, or if
+    /// the object itself has the message's first field.
+    var envelope: String? {
+        guard let first = fields.first, object[first] == nil, values[first] == nil else { return nil }
+        let foldedFields = Set(fields.map(Self.folded))
+        func hasField(_ value: JSON.Value, depth: Int) -> Bool {
+            guard depth > 0, let inner = value.object ?? value.string.flatMap(JSON.value)?.object else { return false }
+            return inner.names.contains { foldedFields.contains(Self.folded($0)) }
+                || inner.members.contains {
+                    hasField(JSON.Value(bytes: inner.bytes, token: $0.value), depth: depth - 1)
+                }
+        }
+        return unknown.prefix(UnknownFields.maxNames).first { name in
+            object[name].map { hasField($0, depth: 2) } ?? false
         }
     }
 

@@ -59,6 +59,7 @@ package enum Text {
         var previousRow = Array(0...right.count)
         for (row, letter) in left.enumerated() {
             var currentRow = [row + 1]
+            currentRow.reserveCapacity(right.count + 1)
             for (column, other) in right.enumerated() {
                 var distance = min(
                     previousRow[column] + (letter == other ? 0 : 1), previousRow[column + 1] + 1, currentRow[column] + 1

@@ -18,8 +18,8 @@ extension Delivery {
         }
         outgoing.saveUnpublishedProperties()
         outgoing.isPersistent = true
-        if outgoing.messageID?.isEmpty != false {
-            outgoing.messageID = MessageID.random()
+        if MessageID.ifSet(outgoing.messageID) == nil {
+            outgoing.messageID = cloudEventID ?? MessageID.random()
             if outgoing.replyTo != nil { outgoing.headers[FailureHeader.generatedID] = .bool(true) }
         }
         if outgoing.type == nil { outgoing.type = routingKey }

@@ -20,7 +20,8 @@ package struct ReplyAddress: Sendable {
         // stored message that had no id.
         var isForwarded: Bool { RouteTable.find(delivery.routingKey)?.route.senders.isEmpty == true }
         let usesMessageID = message.correlationID?.isEmpty != false && delivery.hasOwnID && !isForwarded
-        self.init(replyTo: replyTo, correlationID: (usesMessageID ? message.messageID : nil) ?? message.correlationID)
+        let messageID = usesMessageID ? MessageID.ifSet(message.messageID) : nil
+        self.init(replyTo: replyTo, correlationID: messageID ?? message.correlationID)
     }
 
     package func reply(type: String, body: [UInt8], causedBy delivery: Delivery) -> Reply {

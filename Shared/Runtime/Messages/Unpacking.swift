@@ -11,6 +11,9 @@ package enum Unpacking {
     /// The maximum number of nested layers. A body with more layers is assumed to be a mistake.
     private static let maxLayers = 8
 
+    /// If the contents are encoded as a JSON list of numbers, each byte takes up to four characters.
+    private static let maxPackedSize = 5 * Contract.maximumBodySize
+
     /// The packaging that client libraries add automatically. Any other packaging was chosen by the sender, and is
     /// removed only on request.
     private static let libraryPackaging: Set<Packaging> = [
@@ -20,10 +23,15 @@ package enum Unpacking {
     /// The command inside a body that the sender's library has packed; `nil` if the body is not packed, too large or
     /// damaged.
     static func command(in body: [UInt8]) -> [UInt8]? {
-        // If the contents are encoded as a JSON list of numbers, each byte takes up to four characters.
-        guard body.count <= 5 * Contract.maximumBodySize else { return nil }
+        guard body.count <= maxPackedSize else { return nil }
         let contents = try? unpack(body, only: libraryPackaging)
         return contents == body ? nil : contents
+    }
+
+    /// The `source` and `id` of the CloudEvent that a body is or contains; `nil` for any other body.
+    static func cloudEvent(in body: [UInt8]) -> (source: String, id: String)? {
+        guard body.count <= maxPackedSize else { return nil }
+        return (try? unpack(body, only: libraryPackaging.subtracting([.cloudEvents]))).flatMap(Packaging.cloudEvent)
     }
 
     /// The message inside a body, or the body itself if it has no packaging.

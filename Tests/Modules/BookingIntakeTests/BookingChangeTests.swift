@@ -68,6 +68,29 @@ struct BookingChangeTests {
         }
     }
 
+    @Test("a CloudEvent's id identifies a duplicate, and the nil UUID does not")
+    func substituteIDs() async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            try await intake.book(request)
+            func rename(_ name: String, event: String? = nil) async throws -> CommandReply {
+                var change = request.renaming(name)
+                change.message.messageID = "00000000-0000-0000-0000-000000000000"
+                if let event {
+                    let data = String(decoding: change.message.body, as: UTF8.self)
+                    let attributes = #""specversion": "1.0", "type": "t", "source": "s", "id": "\#(event)""#
+                    change.message.body = Array(#"{\#(attributes), "data": \#(data)}"#.utf8)
+                }
+                return try await intake.handle(change).answer()
+            }
+            for name in ["Ana", "Eva", "Ana"] { #expect(try await rename(name) == .done) }
+            #expect(try await rename("Ida", event: "1") == .done)
+            #expect(try await rename("Uma", event: "2") == .done)
+            #expect(try await rename("Ida", event: "1") == .repeated)
+            #expect(try await intake.booking(request).passengerName == "Uma")
+        }
+    }
+
     @Test("after the departure nobody changes the flight, and only operators cancel or rename")
     func flown() async throws {
         try await Intake.with { intake in

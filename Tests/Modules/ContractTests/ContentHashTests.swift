@@ -55,8 +55,8 @@ import Testing
 
     /// The same text in two adjacent fields must not produce the same hash.
     @Test func fieldsAreDelimited() throws {
-        let one = try validRequest(["flight_id": #""1""#])
-        let other = try validRequest(["flight_id": nil, "expires_at": #""1970-01-01T00:00:00.001Z""#])
+        let one = try validRequest(["flight_id": #""31536000000""#])
+        let other = try validRequest(["flight_id": nil, "expires_at": #""1971-01-01T00:00:00Z""#])
         #expect(one.contentHash != other.contentHash)
     }
 

@@ -21,7 +21,8 @@ extension StoredBooking {
     /// command that is repeated with its `message_id`, or without one with its `correlation_id`.
     private func mailID(of command: Delivery) -> String {
         let message = command.message
-        let id = (command.hasOwnID ? nil : message.correlationID) ?? message.messageID ?? ""
+        let substitute = command.hasOwnID ? nil : command.cloudEventID ?? MessageID.ifSet(message.correlationID)
+        let id = substitute ?? message.messageID ?? ""
         return String(ContentHash(of: [id, booking.requestID].map { Array($0.utf8) }).bits, radix: 16)
     }
 }
