@@ -1,11 +1,13 @@
 /// Parses a worksheet into rows of text.
 final class SheetPart: XMLPart {
-    /// The row limit is Excel's. The column limit is ours, and cells beyond it are ignored.
+    /// The row limit is Excel's. The column limit is ours, and bounds the memory of sparse rows.
     private static let maximumRow = 1_048_576
     static let maximumColumns = 256
 
     private let values: CellValues
     private let conditional: ConditionalFormatsPart
+    /// Whether values beyond the column limit are ignored instead of refused.
+    private let isTruncating: Bool
     /// The last row of each merged range, keyed by the range's first cell.
     private let merges: [CellReference: Int]
     /// The merged ranges that may extend into the current row, keyed by column. Each of their rows repeats the value.
@@ -21,9 +23,13 @@ final class SheetPart: XMLPart {
     private var hasStruckRun = false
     private var isHidden = false
 
-    init(_ path: String, values: CellValues, merges: [CellReference: Int], conditional: ConditionalFormatsPart)
+    init(
+        _ path: String, values: CellValues, merges: [CellReference: Int], conditional: ConditionalFormatsPart,
+        isTruncating: Bool
+    )
         throws(WorkbookError)
     {
+        self.isTruncating = isTruncating
         self.conditional = conditional
         self.values = values
         self.merges = merges
@@ -75,8 +81,14 @@ final class SheetPart: XMLPart {
         // A formula has no value if a program wrote it and no spreadsheet application has calculated it yet. A formula
         // whose result is an empty string has the type `str`.
         let isMissing = stored.isEmpty && hasFormula && type != "str"
-        guard !stored.isEmpty || isMissing, column <= Self.maximumColumns else { return }
+        guard !stored.isEmpty || isMissing else { return }
         let text = isMissing ? "#CALC!" : try values.text(stored, type: type, style: style)
+        guard column <= Self.maximumColumns else {
+            if isTruncating || text.allSatisfy(\.isWhitespace) { return }
+            throw WorkbookError(
+                "row \(row) has a value in column \(column), but a sheet can have at most \(Self.maximumColumns) "
+                    + "columns: delete the columns that are not needed, or save the sheet as \"CSV UTF-8\"")
+        }
         var format = values.format(stored, type: type, style: style)
         if let annotation = conditional.annotation(column: column, row: row) { format.annotation = annotation }
         if hasStruckRun { format.isStruck = true }

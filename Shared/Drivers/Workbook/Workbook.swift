@@ -64,7 +64,8 @@ package final class Workbook {
     }
 
     /// Selects a sheet, so that ``next()`` starts at its first row.
-    package func open(_ name: String) throws(WorkbookError) {
+    /// - Parameter truncating: whether ``next()`` ignores the values beyond the column limit, instead of throwing.
+    package func open(_ name: String, truncating: Bool = false) throws(WorkbookError) {
         guard visibleSheets.contains(name) || hiddenSheets.contains(name) else {
             let names = visibleSheets.map { "'\($0)'" }.joined(separator: ", ")
             throw WorkbookError("it has no sheet '\(name)', only \(names)")
@@ -74,7 +75,7 @@ package final class Workbook {
         let conditional = try ConditionalFormatsPart(path, annotations: conditionalAnnotations)
         if !conditionalAnnotations.isEmpty { try conditional.read(from: archive, upTo: .max) }
         guard try archive.open(path) else { throw .damaged("the sheet '\(name)'") }
-        rows = try SheetPart(path, values: values, merges: merges, conditional: conditional)
+        rows = try SheetPart(path, values: values, merges: merges, conditional: conditional, isTruncating: truncating)
         sheet = name
     }
 

@@ -14,7 +14,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("phone", "#N/A"), ("phone", "5.73E+11"), ("phone", String(repeating: "3", count: 33)), ("language", "fr"),
+        ("phone", "#N/A"), ("phone", "5.73E+11"), ("phone", "30? 555"), ("phone", String(repeating: "3", count: 33)),
+        ("language", "fr"),
     ])
     func anInvalidValueIsReported(heading: String, value: String) async throws {
         let row = try #require(try await SampleList(SampleList.text(with: heading, [value])).rows.first)

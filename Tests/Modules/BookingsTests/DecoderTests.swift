@@ -44,6 +44,25 @@ import Testing
         #expect(message.hasPrefix("line 3 is not valid UTF-8") && message.contains("--encoding windows-1252"))
     }
 
+    @Test func adviceShowsEachReading() throws {
+        let macRoman = Array("Nombre;Edad\rJos".utf8) + [0x8E] + Array(" Mu".utf8) + [0x96] + Array("oz;41\rEva".utf8)
+        let message = #expect(throws: ImportFailure.self) { try decode(macRoman) }?.message ?? ""
+        #expect(message.contains("windows-1252, it reads 'JosŽ Mu–oz;41'"))
+        #expect(message.contains("macintosh, it reads 'José Muñoz;41'"))
+    }
+
+    @Test func adviceOmitsWhatCannotHelp() {
+        let given = #expect(throws: ImportFailure.self) { try decode([0x8D], encoding: "windows-1252") }?.message ?? ""
+        #expect(given.contains("--encoding macintosh") && !given.contains("--encoding windows-1252"))
+        let marked = #expect(throws: ImportFailure.self) { try decode([0xEF, 0xBB, 0xBF, 0xE9, 0x20]) }
+        #expect(marked?.message.contains("--encoding") == false)
+    }
+
+    @Test(arguments: [1, .max]) func keepsALetterThatAwaitsItsAccent(piece: Int) throws {
+        #expect(try decode("a@example.com".utf8, piece: piece, encoding: "windows-1258") == "a@example.com")
+        #expect(try decode([0x4C, 0xEA, 0xF2], piece: piece, encoding: "windows-1258") == "Lệ")
+    }
+
     @Test func refusesUTF16WithoutAMark() throws {
         let text = try bytes("Ana", .utf16LittleEndian)
         #expect(throws: ImportFailure.self) { try decode(text) }

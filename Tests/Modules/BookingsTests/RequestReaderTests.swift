@@ -39,6 +39,18 @@ import Testing
         #expect(try read(.hasPet, "2").problem == "has_pet must be true or false, not '2'")
     }
 
+    @Test(arguments: [
+        (ImportField.passengerName, "?ucja Wa?ek"), (.passengerName, "Ana Nikoli?"), (.passengerName, "? ??"),
+        (.email, "?ucja@x.co"), (.destination, "?ód?"),
+    ])
+    func questionMarkIsALostLetter(field: ImportField, text: String) throws {
+        #expect(try read(field, text).problem?.contains("has lost a letter") == true)
+    }
+
+    @Test func questionMarkOfALinkIsNoLostLetter() throws {
+        #expect(try read(.email, "mailto:a@x.co?subject=Hola").request?.email == "a@x.co")
+    }
+
     @Test func placeholdersAreMissingValues() throws {
         for text in ["NULL", "\\N", "", " \u{a0}"] {
             #expect(try read(.flightID, text).request?.flightID == nil)

@@ -41,6 +41,23 @@ import Testing
             ])
     }
 
+    @Test func valueBeyondTheColumnLimitIsRefused() throws {
+        func sheet(_ reference: String, _ text: String) -> SampleWorkbook {
+            let cell = #"<c r="\#(reference)" t="inlineStr"><is><t>\#(text)</t></is></c>"#
+            return SampleWorkbook(sheets: [("Datos", #"<row r="1"><c><v>7</v></c>\#(cell)</row>"#)])
+        }
+        #expect(try rows(sheet("IV1", "Cancelado")).first?.last == "Cancelado")
+        #expect(try rows(sheet("XFD1", " ")) == [["7"]])
+        let error = #expect(throws: WorkbookError.self) { try rows(sheet("IW1", "Cancelado")) }
+        #expect(error?.message.contains("column 257") == true)
+        let counted = try sheet("IW1", "Cancelado").with { path in
+            let workbook = try Workbook(path: path)
+            try workbook.open("Datos", truncating: true)
+            return try workbook.next().map(\.cells)
+        }
+        #expect(counted == [["7"]])
+    }
+
     @Test func uncalculatedFormulasAreErrors() throws {
         let cells = "<c><f>A1</f><v/></c><c><f>A1</f></c><c t=\"str\"><f>A1</f><v></v></c><c><f>A1</f><v>0</v></c>"
         #expect(try rows(SampleWorkbook(sheets: [("A", "<row>\(cells)</row>")])) == [["#CALC!", "#CALC!", "", "0"]])

@@ -99,7 +99,9 @@ struct TariffRowReader {
         // An exported name must not change because its spaces were cleaned.
         if let text = row.cells[column], stored.flatMap(column.cell) == .text(text) { return text }
         return value(column) { _, text in
-            if text.hasLostLetter { throw Refusal("has lost a letter to a wrong encoding") }
+            if column == .name ? text.isGarbled : text.hasLostLetter {
+                throw Refusal("has lost a letter to a wrong encoding")
+            }
             if column == .name, Self.totals.contains(text.folded) {
                 throw Refusal("looks like a row of sums: delete the row, or rename the rule")
             }

@@ -34,6 +34,6 @@ extension ImportRow {
     /// Rejects scientific notation such as `5.73E+11`, in which a spreadsheet has dropped the last digits.
     private static func isPhone(_ text: String) -> Bool {
         Contact.isValid(phone: text) && text.contains(where: \.isNumber) && !text.isSpreadsheetError
-            && !text.contains("E+")
+            && !text.contains("E+") && !text.hasLostLetter
     }
 }

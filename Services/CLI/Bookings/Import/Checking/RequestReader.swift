@@ -60,7 +60,9 @@ struct RequestReader {
             if text.isSpreadsheetError {
                 return problem(field, "is the spreadsheet error \(text): correct the spreadsheet")
             }
-            if text.hasLostLetter { return problem(field, "has lost a letter to a wrong encoding: \(text.shown)") }
+            if hasLostLetter(text, field) {
+                return problem(field, "has lost a letter to a wrong encoding: \(text.shown)")
+            }
             switch field.kind {
             case .text where field == .email: addAddress(text)
             case .text: members[field.name] = .text(field == .destination ? lookup.destination(text) : text)
@@ -75,6 +77,15 @@ struct RequestReader {
             default: members[field.name] = .number(number)
             }
         case .flag, .other: members[field.name] = value
+        }
+    }
+
+    private func hasLostLetter(_ text: String, _ field: ImportField) -> Bool {
+        switch field {
+        case .email: text.bareAddress.hasLostLetter
+        // An id may contain any character, and an unknown flight is reported anyway.
+        case .flightID: text.isGarbled
+        default: field.kind == .text ? text.hasLostLetter : text.isGarbled
         }
     }
 

@@ -12,6 +12,8 @@ struct ImportDecoder {
     private static let newline = UInt8(ascii: "\n")
 
     private let encoding: String
+    /// Whether a byte order mark names the encoding, so that `--encoding` has no effect.
+    private let hasMark: Bool
     private let converter: TextConverter
     /// The number of bytes of the byte order mark that have not been skipped yet.
     private var markLength: Int
@@ -25,6 +27,7 @@ struct ImportDecoder {
     ///   - name: the value of `--encoding`, which is a name that iconv knows.
     init(start: [UInt8], encoding name: String?) throws(ImportFailure) {
         let mark = Self.byteOrderMarks.first { start.starts(with: $0.bytes) }
+        hasMark = mark != nil
         markLength = mark?.bytes.count ?? 0
         encoding = mark?.encoding ?? name ?? "UTF-8"
         guard let converter = TextConverter(from: encoding) else {
@@ -37,16 +40,18 @@ struct ImportDecoder {
     mutating func decode(_ piece: [UInt8], isLast: Bool) throws(ImportFailure) -> [UInt8] {
         let bytes = rest + piece.dropFirst(markLength)
         markLength = max(0, markLength - piece.count)
-        let converted = converter.convert(bytes)
+        let converted = converter.convert(bytes, isLast: isLast)
         rest = bytes.suffix(converted.left)
         let text = withPlainLineEnds(converted.text)
         // No list contains NUL, but UTF-16 that is read as another encoding does.
         let valid = text.prefix { $0 != 0 }
         line += valid.count { $0 == Self.newline }
         guard !converted.isInvalid, valid.count == text.count, rest.isEmpty || !isLast else {
-            throw ImportFailure(
-                "line \(NumberFormat.count(line)) is not valid \(encoding). A CSV file from Excel needs --encoding "
-                    + "windows-1252, or can be saved as \"CSV UTF-8\" or as a workbook")
+            let advice =
+                valid.count < text.count
+                ? EncodingAdvice.forNUL : EncodingAdvice.text(for: bytes, invalidAt: bytes.count - converted.left)
+            let problem = "line \(NumberFormat.count(line)) is not valid \(encoding)"
+            throw ImportFailure("\(problem). \(hasMark ? EncodingAdvice.saving : advice)")
         }
         return text
     }

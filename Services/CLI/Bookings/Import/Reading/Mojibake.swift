@@ -40,8 +40,14 @@ extension String {
         return false
     }
 
-    /// Whether a wrong encoding has destroyed a letter: `Bogot�`, or `MartÃn` without its second byte.
+    /// Whether a wrong encoding has destroyed a letter: `Bogot�`, `MartÃn` without its second byte, or `?ucja`, as Excel
+    /// saves a letter that the file's encoding lacks. Use it only for texts that have no question marks of their own.
     var hasLostLetter: Bool {
+        utf8.contains(UInt8(ascii: "?")) || isGarbled
+    }
+
+    /// As ``hasLostLetter``, for a text that may have question marks.
+    var isGarbled: Bool {
         guard utf8.contains(where: { $0 == 0xEF || $0 == 0x83 }) else { return false }
         return contains("\u{FFFD}") || zip(self, dropFirst()).contains { $0.isLowercase && $1 == "Ã" }
     }

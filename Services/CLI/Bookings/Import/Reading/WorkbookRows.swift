@@ -61,7 +61,7 @@ final class WorkbookRows: RowSource {
     }
 
     private func count(_ name: String) throws(WorkbookError) -> SkippedSheet {
-        try workbook.open(name)
+        try workbook.open(name, truncating: true)
         var start: [Workbook.Row] = []
         var count = 0
         while case let rows = try workbook.next(), !rows.isEmpty {
