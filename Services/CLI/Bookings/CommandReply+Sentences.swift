@@ -34,6 +34,7 @@ extension CommandReply {
         case .priceChanged: "The other flight costs more, so only the airline can move the booking"
         case .tooManyHolds:
             "The publisher would hold too many seats: the airline's operator sets the limit with `bookings publisher set`"
+        case .flightChanged: "Somebody has changed the flight in the meantime: run the command again"
         case .tariffChanged: "Somebody has changed the tariff in the meantime: see `bookings changes --tariff`"
         default:
             "The command was refused: \((detail ?? code?.rawValue ?? "no reason was given").printable)"

@@ -39,6 +39,8 @@ extension CommandReply {
         public static let seatsBelowTaken: Self = "seats_below_taken"
         /// A flight's destination or origin cannot change while seats are taken or held.
         public static let seatsTaken: Self = "seats_taken"
+        /// The stored flight does not have the values that the command was meant to replace.
+        public static let flightChanged: Self = "flight_changed"
         /// The stored tariff is not the revision that the command was meant to replace.
         public static let tariffChanged: Self = "tariff_changed"
         /// The id was already used for a message with different contents, or a group contains a known request.

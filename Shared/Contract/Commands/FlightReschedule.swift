@@ -48,9 +48,10 @@ public struct FlightReschedule: TableMessage {
         schedule = FlightSchedule(flightID: flightID, departsAt: departsAt)
     }
 
-    /// The same change as a `flight.schedule`; nil if that command changes more than a flight's times.
+    /// The same change as a `flight.schedule`; nil if that command changes more than a flight's times, or has a
+    /// condition.
     package init?(_ schedule: FlightSchedule) {
-        guard Set(schedule.changedFields).isSubset(of: Self.fieldNames) else { return nil }
+        guard schedule.replaces == nil, Set(schedule.changedFields).isSubset(of: Self.fieldNames) else { return nil }
         self.schedule = schedule
     }
 

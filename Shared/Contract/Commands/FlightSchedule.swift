@@ -33,6 +33,9 @@ public struct FlightSchedule: TableMessage {
     /// flight get `sale_closed`. With `.keep`, a stored time within the last day before the departure moves by as much
     /// as the departure.
     public var saleEndsAt = FieldUpdate<Timestamp>.keep
+    /// All values of the flight as the sender has read them, or no values for a flight that is not registered. If the
+    /// stored flight differs, a command that would change it is refused with `flight_changed`.
+    public var replaces: SaleTerms?
     /// The removable fields that the message has as `null` without removing them. Such a field must have no stored
     /// value, because the sender may mean either to keep or to remove that value.
     package private(set) var nullFields: [String] = []
@@ -52,7 +55,7 @@ public struct FlightSchedule: TableMessage {
         self.revision = revision
     }
 
-    package static let fields = values + removable + [removal(of: removable)]
+    package static let fields = values + removable + [removal(of: removable), condition]
 
     /// The fields of `flight.reschedule`.
     static var timeFields: [MessageField<Self>] {
@@ -78,13 +81,27 @@ public struct FlightSchedule: TableMessage {
         MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
 
+    private static let condition = MessageField(
+        "replaces", object: \Self.replaces, empty: SaleTerms(),
+        [
+            MessageField("origin", \SaleTerms.origin, Rules.destination),
+            MessageField("destination", \SaleTerms.destination, Rules.destination),
+            MessageField("departs_at", \SaleTerms.departsAt, Rules.anyTime),
+            MessageField("arrives_at", \SaleTerms.arrivesAt, Rules.anyTime),
+            MessageField("seats", \SaleTerms.seats, Rules.seats),
+            MessageField("base_fare", \SaleTerms.baseFare, Rules.amount),
+            MessageField("tax", \SaleTerms.tax, Rules.amount),
+            MessageField("pet_tax", \SaleTerms.petTax, Rules.amount),
+            MessageField("sale_ends_at", \SaleTerms.saleEndsAt, Rules.anyTime),
+        ])
+
     private static func removal(of fields: [MessageField<Self>]) -> MessageField<Self> {
         MessageField("remove", removing: fields, nulls: \Self.nullFields)
     }
 
     /// The names of the flight's values that the command sets or removes.
     package var changedFields: [String] {
-        givenFields.filter { !["flight_id", "revision", "force", "remove"].contains($0) }
+        givenFields.filter { !["flight_id", "revision", "force", "remove", "replaces"].contains($0) }
             + Self.removable.filter { $0.isRemoved(by: self) }.map(\.name)
     }
 

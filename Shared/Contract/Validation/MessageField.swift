@@ -113,12 +113,31 @@ package struct MessageField<Message>: Sendable {
         }
     }
 
+    /// An optional object with these fields.
+    /// - Parameter empty: the value of an object without members.
+    init<Part: Encodable & Sendable>(
+        _ name: String, object property: Property<Part?>, empty: Part, _ members: [MessageField<Part>]
+    ) {
+        self.name = name
+        self.property = property
+        read = { fields, message in
+            guard let object = fields.optional(name, Rules.object) else { return }
+            var nested = Fields(object, named: members.map(\.name))
+            var part = empty
+            for member in members { member.read(&nested, &part) }
+            fields.report(nested.allProblems, in: name)
+            message[keyPath: property] = part
+        }
+        write = { if let part = $0[keyPath: property] { try $1.write(part, as: name) } }
+        comparisonText = { $0[keyPath: property].map { String(decoding: JSON.encode($0), as: UTF8.self) } }
+    }
+
     /// An optional field with one text, or a list of different texts. A single text is written without a list.
     init(_ name: String, oneOrList property: Property<[String]>, upTo limit: Int, _ rule: Rule<String>) {
         self.name = name
         self.property = property
         read = { fields, message in
-            let isList = fields[name]?.array != nil
+            let isList = fields[name]?.isContainer == true
             let texts =
                 isList ? fields.optional(name, .distinct(1...limit, rule)) : fields.optional(name, rule).map { [$0] }
             message[keyPath: property] = texts ?? []

@@ -44,6 +44,7 @@ def test_flights(client):
     client.assert_answer("booking.request", passenger, status="confirmed")
     client.assert_answer("query.flight", {"flight_id": flight["flight_id"]}, seats=1, seats_taken=1)
     client.assert_refused("flight.schedule", {**flight, "seats": 0, "revision": 6}, "seats_below_taken")
+    client.assert_refused("flight.schedule", {**flight, "seats": 2, "revision": 6, "replaces": {}}, "flight_changed")
     client.assert_refused("flight.schedule", {**flight, "destination": "Macondo", "revision": 6}, "unknown_destination")
     client.assert_refused("flight.schedule", {**flight, "destination": "Leticia", "revision": 6}, "seats_taken")
     client.assert_invalid("flight.schedule", {**flight, "flight_id": None, "seats": "1"}, "flight_id", "seats")

@@ -48,7 +48,8 @@ import Testing
     func onlyChangesAreSent(row: String, fields: [String]) async throws {
         let entry = try await plan(Self.header + row).entries[0]
         let changes = try #require(entry.changes)
-        #expect(Set(changes.givenFields) == Set(["flight_id"] + fields))
+        #expect(Set(changes.givenFields) == Set(["flight_id", "replaces"] + fields))
+        #expect(try FlightSchedule.read(JSON.encode(changes)).replaces == entry.stored?.terms ?? SaleTerms())
         #expect(changes.terms(after: entry.stored) == entry.terms)
     }
 
@@ -68,6 +69,7 @@ import Testing
         ("A,,Cali,2099-12-01 14:30,,9,\nA,,Cali,2099-12-02 14:30,,9,", "line 2 has the same flight_id"),
         ("sold,Bogotá,Cali,2099-12-01 14:30,,2,", "3 taken or held seats"),
         ("sold,,Cali,2099-12-01 14:30,,9,", "origin can't change"),
+        ("A,?ód?,Cali,2099-12-01 14:30,,9,", "has lost a letter"),
         ("A,,Cali,14:30,,9,", "needs a date"),
         ("A,,Cali,27-03-28 14:30,,9,", "--dates dmy"),
         ("A,,Cali,2099-12-01 10:00-11:00,,9,", "must be a date"),

@@ -15,6 +15,8 @@ enum TimetableColumn: String, CaseIterable {
     /// Marks cancelled flights. A file can't change a status.
     case status
     case petTax = "pet_tax"
+    /// See ``ExportedValues``.
+    case asExported = "as_exported"
     /// The days of the departure and the arrival, for files that have only times of day in the other columns.
     case date
     case arrivalDate = "arrival_date"
@@ -34,7 +36,7 @@ enum TimetableColumn: String, CaseIterable {
     /// The exported value; nil if the terms have no value for this column.
     func cell(of terms: SaleTerms, at airports: FlightAirports) -> Spreadsheet.Cell? {
         switch self {
-        case .flightID, .status, .date, .arrivalDate: nil
+        case .flightID, .status, .asExported, .date, .arrivalDate: nil
         case .origin: terms.origin.map { .text($0) }
         case .destination: terms.destination.map { .text($0) }
         case .departsAt: terms.departsAt.map { .time($0, at: airport(among: airports)) }
@@ -73,6 +75,7 @@ extension Spreadsheet {
                 switch column {
                 case .flightID: .text(flight.flightID)
                 case .status: .text(flight.status?.rawValue ?? "")
+                case .asExported: .text(ExportedValues(flight).cell)
                 default: column.cell(of: terms, at: flight.airports) ?? .text("")
                 }
             }

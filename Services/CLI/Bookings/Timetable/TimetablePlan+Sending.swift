@@ -27,10 +27,11 @@ extension TimetablePlan {
 }
 
 extension TimetablePlan.Entry {
-    /// The command without the values that the flight already has. Such a value would undo a change that somebody makes
-    /// after the comparison.
+    /// The command without the values that the flight already has. booking-intake refuses it if somebody has changed
+    /// or registered the flight since the comparison.
     var changes: FlightSchedule? {
         guard var changes = command else { return nil }
+        changes.replaces = stored?.terms ?? SaleTerms()
         func omit<Value>(_ update: inout FieldUpdate<Value>, ifEqualTo value: Value?) {
             if update.applied(to: value) == value { update = .keep }
         }

@@ -105,11 +105,13 @@ struct TimetablePlan {
         entry.command = command
         let (action, reasons) = decide(command, stored, status: row[.status] ?? "")
         (entry.action, entry.remarks) = (action, reasons.map { TimetableRemark($0, kind: $0.filter { !$0.isNumber }) })
+        let notes = [reader.outdatedNote].compactMap(\.self)
+        if action == .unchanged { entry.remarks += notes }
         let terms = command.terms(after: stored)
         guard entry.isChange, let destination = destination(of: terms) else { return entry }
 
         let check = FlightPlausibility(terms: terms, before: stored?.terms, destination: destination, now: .now)
-        entry.remarks = warnings + check.warnings
+        entry.remarks = warnings + check.warnings + notes
         if check.setsAmount,
             let hint = amountHints[row.units.titles]?.first(where: { $0.isCertain || !check.amountWarnings.isEmpty })
         {

@@ -10,6 +10,8 @@ struct TimetableRowReader {
     private let airports: FlightAirports
     private(set) var problems: [TimetableRemark] = []
     private(set) var warnings: [TimetableRemark] = []
+    /// Names the cells of an exported row that are out of date, and are therefore not applied.
+    private(set) var outdatedNote: TimetableRemark?
 
     init(_ row: TimetableFile.Row, at airports: FlightAirports) {
         self.row = row
@@ -26,22 +28,23 @@ struct TimetableRowReader {
         var command = FlightSchedule()
         let isNew = stored == nil
         command.flightID = stored?.flightID ?? unremovable(.flightID, isRequired: true, Self.name) ?? ""
-        command.destination = unremovable(.destination, isRequired: isNew, Self.name)
+        // A cell that equals the stored name is not read, so that cleaning its spaces does not make it a change.
+        if stored == nil || row.cells[.destination] != stored?.destination {
+            command.destination = unremovable(.destination, isRequired: isNew, Self.name)
+        }
         command.departsAt = unremovable(.departsAt, isRequired: isNew) { column, _ in
             try times.time(column, departure: nil)
         }
         command.seats = unremovable(.seats, isRequired: isNew, Self.count)
         let departure = command.departsAt ?? stored?.departsAt ?? .now
-        command.origin = update(.origin, Self.name)
+        if row.cells[.origin] != stored?.origin { command.origin = update(.origin, Self.name) }
         command.arrivesAt = update(.arrivesAt) { column, _ in try times.time(column, departure: departure) }
         command.baseFare = update(.baseFare, amount)
         command.tax = update(.tax, amount)
         command.petTax = update(.petTax, amount)
         command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
         warnings = times.warnings.distinct
-        // A cell that equals the stored name must not become a change because its spaces were cleaned.
-        if row.cells[.destination] == stored?.destination { command.destination = nil }
-        if row.cells[.origin] == stored?.origin { command.origin = .keep }
+        if let stored, problems.isEmpty { keepLaterChanges(of: stored, in: &command) }
         guard problems.isEmpty else { return nil }
         var invalid: [Problem]
         do {
@@ -52,6 +55,24 @@ struct TimetableRowReader {
         }
         problems = invalid.map { TimetableRemark("\($0.field) \($0.problem)") }
         return problems.isEmpty ? command : nil
+    }
+
+    /// Reduces an exported row to what its editor has changed.
+    private mutating func keepLaterChanges(of stored: Flight, in command: inout FlightSchedule) {
+        guard let cell = row[.asExported], !cell.isEmpty else { return }
+        do throws(TimetableRemark) {
+            let (kept, conflicts) = try ExportedValues(cell: cell, of: stored).merge(&command, with: stored)
+            problems = conflicts.map { column in
+                let value = column.cell(of: stored.terms, at: stored.airports)?.text ?? "none"
+                let text = "\(column.rawValue) has changed to \(value) since the export: export the flight again"
+                return TimetableRemark(text, kind: "\(column.rawValue) has changed")
+            }
+            guard !kept.isEmpty, stored.status != .cancelled else { return }
+            outdatedNote = TimetableRemark("the changes since the export are kept: \(kept.map(\.rawValue).inWords)")
+            outdatedNote?.isNote = true
+        } catch {
+            problems = [error]
+        }
     }
 
     /// Reads a value that every flight has; nil if the file lacks the column.
