@@ -9,10 +9,12 @@ enum Lookup: Sendable {
     case found(BookingOutcome)
     /// The outcome is no longer stored, because PostgreSQL was restored to an earlier time.
     case lost
-    /// The broker or booking-intake has refused the query, so a retry would not help.
-    case refused
-    /// booking-intake has not replied for this long.
-    case unavailable(for: Duration)
+    /// No booking can have this request id.
+    case invalid
+    /// notifier's login may not send the query.
+    case forbidden
+    /// booking-intake has not replied, or cannot answer at the moment.
+    case unavailable
 }
 
 /// notifier's interface to booking-intake and the broker. notifier stores nothing itself: it queries the state of
@@ -51,12 +53,10 @@ final class RemoteIntake: Intake {
 
     init(_ service: ServiceContext) {
         let breaker = CircuitBreaker(pause: .seconds(10), pauseAfterRefusal: Self.pauseAfterRefusal) { error in
-            service.logger.warning(
-                "query.booking has failed: delayed mails wait after a timeout, and are not checked after a refusal",
-                metadata: ["error": "\(error)"])
+            service.logger.warning("query.booking has failed, so mails wait", metadata: ["error": "\(error)"])
         }
         let queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
-        batcher = LookupBatcher(queries, breaker: breaker, clock: clock)
+        batcher = LookupBatcher(queries, clock: clock)
         reports = BookingClient(service.name, of: service)
         logger = service.logger
     }

@@ -8,15 +8,13 @@ final class LookupBatcher: Sendable {
     private typealias Waiting = (lookup: BookingLookup, result: AsyncStream<Lookup>.Continuation)
 
     private let queries: QueryClient
-    private let breaker: CircuitBreaker
     private let clock: DatabaseClock
     /// The lookups without a result, oldest first. A task runs while there are any.
     private let waiting = Locked<[Waiting]>([])
 
-    init(_ queries: QueryClient, breaker: CircuitBreaker, clock: DatabaseClock) {
+    init(_ queries: QueryClient, clock: DatabaseClock) {
         self.clock = clock
         self.queries = queries
-        self.breaker = breaker
     }
 
     func lookUp(_ lookups: [BookingLookup]) async -> [Lookup] {
@@ -28,7 +26,7 @@ final class LookupBatcher: Sendable {
         if mustStart { Task { await sendWaiting() } }
         var results: [Lookup] = []
         // A stream ends without a value if the caller is cancelled.
-        for (stream, _) in streams { results.append(await stream.first { _ in true } ?? .unavailable(for: .zero)) }
+        for (stream, _) in streams { results.append(await stream.first { _ in true } ?? .unavailable) }
         return results
     }
 
@@ -74,9 +72,10 @@ final class LookupBatcher: Sendable {
 
     private func result(of failure: QueryFailure) -> Lookup {
         switch failure {
-        case .rejected(let reply): reply.code == .notFound ? .lost : .refused
-        case .unanswered(.refused): .refused
-        default: .unavailable(for: breaker.outageDuration())
+        case .rejected(let reply) where reply.code == .notFound: .lost
+        case .rejected(let reply) where reply.code == .invalidRequest: .invalid
+        case .unanswered(.refused(let reason)) where RefusalReason(of: reason) == .permission: .forbidden
+        default: .unavailable
         }
     }
 }

@@ -45,10 +45,11 @@ extension Notifications {
     }
 
     /// Tells the runtime whether all mails fail. The replica then has the lowest priority, so that another replica either
-    /// sends the mails or confirms the failure.
+    /// sends the mails or confirms the failure. Wrong addresses are no reason for an alert.
     func reportProgress(to health: Health) {
         let stall = mailer?.monitor.stall()
-        health.reportStall(of: QueueName.notifications, .service, stall)
+        health.reportStall(
+            of: QueueName.notifications, .service, mailer?.monitor.isStallExcused() == true ? nil : stall)
         health.setUnableToWork(stall != nil)
     }
 

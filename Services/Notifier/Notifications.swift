@@ -42,6 +42,8 @@ final class Notifications: Sendable {
     /// A delivery that has waited longer than this in the process is requeued. The broker's consumer timeout is 30
     /// minutes, and sending a mail may take 20 minutes.
     private static let maxWait = Duration.seconds(300)
+    /// The pause of a mail that waits for booking-intake. Such a mail uses no attempt, so its pauses do not grow.
+    private static let outagePause = Duration.seconds(5)
 
     /// Each mail is a separate batch, so that a slow mail does not delay other mails.
     var batchLimit: Int { mailer == nil ? 256 : 1 }
@@ -102,8 +104,9 @@ final class Notifications: Sendable {
         defer { keys.forEach(serializer.end) }
 
         var rules = MailRules(
-            now: intake.now, isRepeat: delivery.isRepeat, isInDoubt: isInDoubt(event, delivery),
-            repeatsFailure: delivery.isReplay || delivery.isRedelivered, isUrgent: delivery.priority == .high)
+            now: intake.now, isRepeat: delivery.isRepeat || delivery.wasPostponed,
+            isInDoubt: isInDoubt(event, delivery),
+            repeatsFailure: delivery.isReplay || delivery.isRedelivered)
         let doubtful = rules.isInDoubt ? event.events : []
         var decision = memory.withLock { rules.decide(event, &$0) }
         while !Task.isShuttingDownGracefully {
@@ -117,7 +120,9 @@ final class Notifications: Sendable {
                 let trip = await cancelWhenGracefulShutdown { await TripView.read(for: event, from: self.intake) }
                 rules.now = intake.databaseTime(at: start)
                 decision = memory.withLock { rules.decide(event, trip: trip, &$0) }
-            case .wait(let reason): return .unfinished(.retryForDays(reason))
+            case .wait:
+                return .unfinished(mailer.retryQueues.postpone(delivery, pause: Self.outagePause, isThrottled: false))
+            case .retry(let reason): return .unfinished(.retryForDays(reason))
             case .split(let mail): return .unfinished(.done(delivery.split(mail)))
             case .covered(let mail):
                 if !mail.members.isEmpty, event.kind != .followUp { reports.add(mail, reason: nil) }

@@ -29,7 +29,7 @@ struct Notifier: AsyncParsableCommand {
                     "name sent in EHLO (the host name if it is fully qualified, otherwise MAIL_FROM's domain)",
                 "MAIL_CONNECTIONS": "maximum mails that a replica sends at a time, each on its own connection (8)",
                 "MAIL_HOURLY_LIMIT":
-                    "mails per address, hour and replica. Further confirmations, rejections and welcome mails "
+                    "mails caused per address, hour and replica. Further confirmations, rejections and welcome mails "
                     + "become dead letters; requested changes and cancellations are deferred (500)",
                 "MAIL_TEST_BOOKINGS": "1 also sends the mails of the verifier's and the benchmark's bookings (0)",
                 "MAIL_COMMENT_URL":

@@ -31,7 +31,20 @@ extension HealthChecks {
                 + "which shows whether the server refuses all replicas",
             "revise el servidor de correo y la cuenta de `SMTP_URL`. Otra réplica intenta los siguientes correos, "
                 + "lo que muestra si el servidor rechaza a todas")
-        return ("mails_fail", fix)
+        return ("mails_fail", addressAdvice ?? fix)
+    }
+
+    /// The advice while no mail is accepted, if wrong addresses would explain the failures of every replica.
+    var addressAdvice: String? {
+        let failing = allViews.filter { $0.problem != nil }
+        guard !failing.isEmpty, failing.allSatisfy({ $0.usage?.suspectsAddresses == true }) else { return nil }
+        return localized(
+            "the server has refused all recent recipients. Check the addresses of the latest bookings, and correct "
+                + "those that are mistyped; the next accepted mail clears this finding. If the addresses are right, "
+                + "ask the provider why it refuses them",
+            "el servidor rechazó a todos los destinatarios recientes. Revise las direcciones de las últimas reservas "
+                + "y corrija las mal escritas; el siguiente correo aceptado elimina este aviso. Si son correctas, "
+                + "pregunte al proveedor por qué las rechaza")
     }
 
     private var allViews: [ServiceHealth.Dependency] {
@@ -47,5 +60,22 @@ extension HealthChecks {
     private var doesAnotherReplicaSend: Bool {
         let duration = refusedViews.compactMap(\.usage?.failingMilliseconds).max() ?? 0
         return allViews.contains { $0.hasSucceeded(withinMilliseconds: duration) }
+    }
+}
+
+extension HealthReplies {
+    /// The replies, in which a replica of notifier has only a note if its mails fail because of their addresses.
+    var withoutAddressFailures: Self {
+        var replies = self
+        let views = byService[.notifier]?.compactMap(\.dependencies.first) ?? []
+        replies.byService[.notifier] = byService[.notifier]?.map { health in
+            guard let server = health.dependencies.first, server.failsForAddresses(beside: views) else { return health }
+            var health = health
+            health.dependencies[0] = .init(server.name, problem: nil, note: "it refused the last recipients")
+            health.dependencies[0].usage = .init(isConfigured: true)
+            health.stalls?.removeAll { $0.queue == QueueName.notifications }
+            return health
+        }
+        return replies
     }
 }

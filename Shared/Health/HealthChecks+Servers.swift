@@ -11,7 +11,7 @@ extension HealthChecks {
                 "\(server.service) can't use \(server.name): \(detail)",
                 "\(server.service) no puede usar \(server.name): \(detail)")
             // A mail server words its limits freely, so its reply must not select the advice about connection limits.
-            let specific = reporter == .notifier ? nil : advice(for: detail)
+            let specific = reporter == .notifier ? addressAdvice : advice(for: detail)
             return Finding(
                 level: .problem, code: "server_fails", service: server.service, text: text,
                 fix: specific ?? fix(reporter), fault: .serverFailed(reporter))

@@ -15,7 +15,7 @@ struct HealthChecks {
     let missing: Set<String>
 
     init(_ replies: HealthReplies, in language: Language) {
-        self.replies = replies
+        self.replies = replies.withoutAddressFailures
         formatter = LocalizedFormatter(language: language)
         queues = replies.queues
         missing = Set(replies.byService.values.joined().flatMap { $0.missing ?? [] })

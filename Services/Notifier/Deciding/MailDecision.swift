@@ -8,8 +8,10 @@ enum MailDecision: Sendable {
     case skip(String)
     /// No mail is needed, because the last mail has the same contents as this mail.
     case covered(Notification)
-    /// Decide again later, for this reason.
-    case wait(String)
+    /// Decide again when booking-intake replies. Until then, the address may have been corrected or erased unnoticed.
+    case wait
+    /// Decide again later, and count a failed attempt with this reason.
+    case retry(String)
     /// Decide separately about each event of a trip's mail.
     case split(TripMail)
     /// Decide again with the booking's current state.
@@ -29,13 +31,10 @@ struct MailRules: Sendable {
     var isInDoubt = false
     /// Whether to send a trip's mail although it is reported as failed.
     var repeatsFailure = false
-    var isUrgent = false
 
     /// A booking's first mail is not checked before sending if its event is younger than this.
     private static let freshSeconds = 1
-    /// While booking-intake is unavailable, a mail whose event is older than this waits, because its address may have
-    /// been corrected or erased since. A newer mail goes where it would have gone without the outage.
-    private static let maxUncheckedSeconds = 60
+    static let forbidden = MailDecision.retry("the broker does not let notifier send query.booking to check the mail")
     static let pastDeparture = MailDecision.skip("the new departure is in the past")
 
     /// The first decision, before any query.
@@ -62,9 +61,9 @@ struct MailRules: Sendable {
             return inTrip.tripKey == nil ? compare(event, with: booking, &memory) : .readTrip(inTrip)
         case .found(let booking): return compare(event, with: booking, &memory)
         case .lost: return .skip("the database has lost this outcome")
-        case .unavailable where isOlder(event, than: Self.maxUncheckedSeconds):
-            return .wait("booking-intake has not confirmed that this mail is still current")
-        case .unavailable, .refused: return send(event, &memory)
+        case .invalid: return send(event, &memory)
+        case .forbidden: return Self.forbidden
+        case .unavailable: return .wait
         }
     }
 
@@ -96,7 +95,7 @@ struct MailRules: Sendable {
 
     /// Whether the event is a booking's first and so new that a query before sending is not worth its cost.
     private func isFresh(_ event: Notification, _ memory: MailMemory) -> Bool {
-        if isRepeat || isInDoubt || isOlder(event, than: Self.freshSeconds) { return false }
+        if isRepeat || isInDoubt || event.occurredAt < now.advanced(bySeconds: -Self.freshSeconds) { return false }
         // An event from the future shows that `now` is wrong. The query then corrects the clock.
         if event.occurredAt > now.advanced(bySeconds: Self.freshSeconds) { return false }
         if event.kind == .welcome { return true }
@@ -105,9 +104,5 @@ struct MailRules: Sendable {
         let lacksDeparture = booking.status == .confirmed && booking.flightID != nil && booking.departsAt == nil
         return event.kind == .outcome && booking.status != .cancelled && !lacksDeparture
             && !memory.hasMail(about: booking.requestID)
-    }
-
-    private func isOlder(_ event: Notification, than seconds: Int) -> Bool {
-        event.occurredAt < now.advanced(bySeconds: -seconds)
     }
 }

@@ -5,17 +5,13 @@ import CarameloContract
 /// booking-intake publishes one message for each such mail, so the replicas need not agree on who sends it. Any other
 /// event of a trip, as from the outbox, also sends the mail unless the mail is known to be sent.
 extension MailRules {
-    /// While booking-intake has been unavailable for less than this, a trip's mail waits. After that, each booking
-    /// gets a separate mail.
-    private static let maxTripOutage = Duration.seconds(30)
-
     func decide(_ event: Notification, trip result: TripView.Result, _ memory: inout MailMemory) -> MailDecision {
         switch result {
         case .found(let view) where view.describes(event): return compare(event, with: view, &memory)
-        case .unavailable(let time) where time < Self.maxTripOutage && !isUrgent:
-            return .wait("booking-intake does not return the trip")
-        case .changed: return .wait("the trip has changed while it was read")
-        case .found, .unavailable, .none:
+        case .unavailable: return .wait
+        case .forbidden: return Self.forbidden
+        case .changed: return .retry("the trip has changed while it was read")
+        case .found, .none:
             if let mail = event.tripMail, event.events.count > 1 { return .split(mail) }
             return decide(alone: event, &memory)
         }

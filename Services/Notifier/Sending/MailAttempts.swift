@@ -10,10 +10,13 @@ struct MailAttempts {
         let recipient: Int
         let start: Instant
         let firstAttempt: Instant
+        /// The reply with which the server has refused or deferred this mail before.
+        let earlierReply: String?
 
         /// - Parameter waited: the time that the mail has spent in retry queues.
-        init(to address: String, waited: Duration = .zero, now: Instant) {
+        init(to address: String, waited: Duration = .zero, earlierReply: String? = nil, now: Instant) {
             (recipient, start, firstAttempt) = (address.lowercased().hashValue, now, now - waited)
+            self.earlierReply = earlierReply
         }
     }
 
@@ -22,6 +25,8 @@ struct MailAttempts {
     private var progress = MailProgress.sending
     private var results = RecentResults()
     private(set) var lastSuccess: Instant?
+    /// When the server last accepted a mail that had been refused or deferred before.
+    private(set) var lastRecovery: Instant?
 
     init(now: Instant) { creation = now }
 
@@ -29,27 +34,35 @@ struct MailAttempts {
 
     mutating func end(_ attempt: Attempt, with result: Result<SMTPResult, SMTPUnavailable>, now: Instant) {
         if let index = inProgress.firstIndex(of: attempt) { inProgress.remove(at: index) }
-        func refuse(_ kind: MailFailure.Kind, _ reply: String) {
-            results.record(attempt.recipient, isAccepted: false, start: attempt.start)
+        func refuse(_ kind: MailFailure.Kind, _ reply: String, suspectsAddress: Bool = false) {
+            results.record(attempt, isAccepted: false, now: now)
             // A new process does not know whether the server has accepted other mails since the first attempt.
             let isInherited = kind == .unclear && attempt.firstAttempt < creation
-            fail(isInherited ? .mailbox : kind, "every mail fails: \(reply)", since: attempt.firstAttempt)
+            fail(
+                isInherited ? .mailbox : kind, "every mail fails: \(reply)", since: attempt.firstAttempt,
+                suspectsAddress: suspectsAddress)
         }
-        func fail(_ kind: MailFailure.Kind, _ reason: String, since start: Instant) {
+        func fail(_ kind: MailFailure.Kind, _ reason: String, since start: Instant, suspectsAddress: Bool = false) {
             // If another mail has succeeded in the meantime, the failure is specific to this mail.
             if let lastSuccess, start < lastSuccess { return }
             let failure = MailFailure(
-                kind: kind, recipient: attempt.recipient, reason: reason.withMaskedAddresses, firstAttempt: start)
+                kind: kind, recipient: attempt.recipient, reason: reason.withMaskedAddresses, firstAttempt: start,
+                suspectsAddress: suspectsAddress)
             progress = progress.after(failure, now: now)
         }
         switch result {
         case .success(.sent):
-            results.record(attempt.recipient, isAccepted: true, start: attempt.start)
+            results.record(attempt, isAccepted: true, now: now)
+            if attempt.earlierReply != nil { lastRecovery = now }
             (lastSuccess, progress) = (now, .sending)
         case .success(.refused(.recipient(let reply))):
-            refuse(EnhancedStatus(of: reply)?.namesRecipient == true ? .mailbox : .unclear, reply)
+            let status = EnhancedStatus(of: reply)
+            // Subject 7 names a policy of the server.
+            refuse(status?.namesRecipient == true ? .mailbox : .unclear, reply, suspectsAddress: status?.subject != 7)
         case .success(.refused(.content(let reply))): refuse(.unclear, reply)
-        case .success(.deferred(let reply)): refuse(MailFailure.Kind(deferral: reply), reply)
+        case .success(.deferred(let reply)):
+            let kind = MailFailure.Kind(deferral: reply)
+            refuse(kind, reply, suspectsAddress: kind == .mailbox)
         case .success(.unanswered(let reason)): refuse(.server, reason)
         case .success(.throttled(_, let affectsAll)): fail(.throttled(affectsAll: affectsAll), Self.waiting, since: now)
         case .success(.interrupted), .success(.notSent), .success(.withheld): break
@@ -59,8 +72,8 @@ struct MailAttempts {
     }
 
     /// Whether the refusal with which an attempt has ended is final.
-    func isRefusalFinal(of attempt: Attempt, afterRetries retries: Int) -> Bool {
-        results.isRefusalFinal(afterRetries: retries, firstAttempt: attempt.firstAttempt)
+    func isFinal(_ refusal: SMTPRefusal, of attempt: Attempt, afterRetries retries: Int) -> Bool {
+        results.isFinal(refusal, of: attempt, afterRetries: retries)
     }
 
     /// The current outage, if any. An attempt that hangs counts as a failure of the server, once.

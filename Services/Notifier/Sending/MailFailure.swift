@@ -42,4 +42,6 @@ struct MailFailure {
     let reason: String
     /// When the mail was first tried.
     let firstAttempt: ContinuousClock.Instant
+    /// Whether a wrong address would explain the failure.
+    var suspectsAddress = false
 }

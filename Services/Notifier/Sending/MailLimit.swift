@@ -2,41 +2,48 @@ import CarameloContract
 import CarameloLocking
 
 /// Limits the mails per address and hour, so that bookings cannot be used to flood a mailbox.
+///
+/// A mail counts in the hour in which it was caused, so that catching up on a backlog is no flood.
 final class MailLimit: Sendable {
-    private struct Hour {
-        var begin: ContinuousClock.Instant
-        /// The counts of sent mails. The key is the hash of the address, which saves memory.
-        var mails: [Int: Int] = [:]
+    private struct Key: Hashable {
+        /// The hash of the address, which saves memory.
+        let recipient: Int
+        let hour: Int
     }
 
     let maxPerHour: Int
-    private let hour: Locked<Hour>
+    /// The middle of hour 0.
+    private let origin: Timestamp
+    private let counts = Locked(Recent<Key, Int>(capacity: 50_000))
 
-    init(_ maxPerHour: Int, since begin: ContinuousClock.Instant = .now) {
+    init(_ maxPerHour: Int, around origin: Timestamp = .now) {
         self.maxPerHour = maxPerHour
-        hour = Locked(Hour(begin: begin))
+        self.origin = origin
     }
 
     /// Decides whether a mail may be sent, and counts it. The case of the address is ignored.
-    func admit(_ address: String, at time: ContinuousClock.Instant = .now) -> Bool {
-        hour.withLock { hour in
-            if time - hour.begin >= .seconds(3_600) { hour = Hour(begin: time) }
-            let key = Self.key(address)
-            guard hour.mails[key, default: 0] < maxPerHour else { return false }
-            hour.mails[key, default: 0] += 1
-            return true
+    func admit(_ address: String, at time: Timestamp) -> Bool {
+        let key = key(address, time)
+        return counts.withLock { counts in
+            let count = counts[key] ?? 0
+            // A full count is written too, so that it stays among the recent counts.
+            counts[key] = min(count + 1, maxPerHour)
+            return count < maxPerHour
         }
     }
 
     /// Removes a mail from the count, because it could not be sent.
-    func release(_ address: String) {
-        hour.withLock { hour in
-            guard let mails = hour.mails[Self.key(address)] else { return }
-            hour.mails[Self.key(address)] = mails > 1 ? mails - 1 : nil
+    func release(_ address: String, at time: Timestamp) {
+        let key = key(address, time)
+        counts.withLock { counts in
+            if let count = counts[key] { counts[key] = count > 1 ? count - 1 : nil }
         }
     }
 
-    private static func key(_ address: String) -> Int { address.lowercased().hashValue }
+    private func key(_ address: String, _ time: Timestamp) -> Key {
+        let hours = Double(time.milliseconds - origin.milliseconds) / 3_600_000
+        return Key(recipient: address.lowercased().hashValue, hour: Int(hours.rounded()))
+    }
 }
 
 extension Notification {

@@ -21,6 +21,8 @@ enum MailProgress {
         var recipients: Set<Int> = []
         var reason = ""
         var latest: Instant
+        /// Whether wrong addresses would explain all of the failures.
+        var suspectsAddresses = true
     }
 
     struct Outage {
@@ -29,6 +31,7 @@ enum MailProgress {
         let latest: Instant
         let expiry: Instant
         let trialDelay: Duration
+        let suspectsAddresses: Bool
     }
 
     static let timers = MailTimers()
@@ -51,7 +54,7 @@ enum MailProgress {
                 Outage(
                     start: series.start, reason: series.reason, latest: series.latest,
                     expiry: series.latest + Self.lifetime(ofOutage: kind),
-                    trialDelay: Self.timers.trialDelays.lowerBound))
+                    trialDelay: Self.timers.trialDelays.lowerBound, suspectsAddresses: series.suspectsAddresses))
         }
     }
 
@@ -60,13 +63,15 @@ enum MailProgress {
             var series = all[failure.kind] ?? Series(start: failure.firstAttempt, latest: now)
             if series.recipients.count < failure.kind.threshold { series.recipients.insert(failure.recipient) }
             (series.reason, series.latest) = (failure.reason, now)
+            if !failure.suspectsAddress { series.suspectsAddresses = false }
             return .doubtful(all.merging([failure.kind: series]) { $1 }).advanced(to: now)
         }
         func extending(_ outage: Outage, trialDelay: Duration) -> Self {
             let expiry = max(outage.expiry, now + Self.lifetime(ofOutage: failure.kind))
             return .failing(
-                Outage(start: outage.start, reason: failure.reason, latest: now, expiry: expiry, trialDelay: trialDelay)
-            )
+                Outage(
+                    start: outage.start, reason: failure.reason, latest: now, expiry: expiry, trialDelay: trialDelay,
+                    suspectsAddresses: outage.suspectsAddresses && failure.suspectsAddress))
         }
         return switch advanced(to: now) {
         case .sending: extending([:])

@@ -17,6 +17,8 @@ final class MailServerMonitor: Sendable {
     private let client: SMTPClient
     private let lastState = Locked(State())
     private let attempts = Locked(MailAttempts(now: .now))
+    /// The start of the outage that the latest comparison with other replicas has attributed to wrong addresses.
+    private let excusedOutage = Locked<ContinuousClock.Instant?>(nil)
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
     /// How long an observed state is reported without contacting the server again.
@@ -43,7 +45,11 @@ final class MailServerMonitor: Sendable {
     /// Gives a replica whose mails all fail a trial, if another replica has sent a mail since the failures began.
     /// - Parameter others: the mail servers of the other replicas.
     func compare(with others: [ServiceHealth.Dependency], now: ContinuousClock.Instant = .now) {
-        guard let failing = usage(now: now).failingMilliseconds,
+        var own = ServiceHealth.Dependency(Mailer.serverName, problem: nil)
+        own.usage = usage(now: now)
+        let excused = own.failsForAddresses(beside: others) ? attempts.withLock { $0.outage(now: now)?.start } : nil
+        excusedOutage.withLock { $0 = excused }
+        guard let failing = own.usage?.failingMilliseconds,
             others.contains(where: { $0.hasSucceeded(withinMilliseconds: failing) })
         else { return }
         attempts.withLock { $0.recordSendingReplica(now: now) }
@@ -55,13 +61,22 @@ final class MailServerMonitor: Sendable {
         return attempts.withLock { attempts in
             var usage = ServiceHealth.Usage(isConfigured: true)
             usage.lastSuccessMilliseconds = age(attempts.lastSuccess)
-            usage.failingMilliseconds = age(attempts.outage(now: now)?.start)
+            usage.lastRecoveryMilliseconds = age(attempts.lastRecovery)
+            let outage = attempts.outage(now: now)
+            usage.failingMilliseconds = age(outage?.start)
+            usage.suspectsAddresses = outage?.suspectsAddresses
             return usage
         }
     }
 
     /// The reason why the server accepts no mails; `nil` unless all recent mails have failed.
     func stall(now: ContinuousClock.Instant = .now) -> String? { attempts.withLock { $0.outage(now: now)?.reason } }
+
+    /// Whether the other replicas have shown that the current ``stall(now:)`` is due to wrong addresses.
+    func isStallExcused(now: ContinuousClock.Instant = .now) -> Bool {
+        guard let start = attempts.withLock({ $0.outage(now: now)?.start }) else { return false }
+        return excusedOutage.withLock { $0 == start }
+    }
 
     /// The server's state, for a health query. The server is contacted if the last observation has expired.
     func state(now: ContinuousClock.Instant = .now) async -> State {
@@ -77,9 +92,9 @@ final class MailServerMonitor: Sendable {
     }
 
     /// Sends a mail and records the result. A refusal that is not final is returned as a deferral.
-    /// - Parameter waited: the time that the mail has spent in retry queues.
-    func send(_ mail: Mail, of delivery: Delivery, waited: Duration) async throws(SMTPUnavailable) -> SMTPResult {
-        let attempt = MailAttempts.Attempt(to: mail.to.address.description, waited: waited, now: .now)
+    func send(_ mail: Mail, of delivery: Delivery, as attempt: MailAttempts.Attempt) async throws(SMTPUnavailable)
+        -> SMTPResult
+    {
         attempts.withLock { $0.begin(attempt) }
         let result: SMTPResult
         do {
@@ -91,12 +106,15 @@ final class MailServerMonitor: Sendable {
             throw error
         }
         attempts.withLock { $0.end(attempt, with: .success(result), now: .now) }
+        // A mail can also have used its retries without reaching the server.
+        let retries = Deferral.server.detail(in: delivery) == nil ? 0 : delivery.attempts
         switch result {
         case .sent: lastState.withLock { $0 = State() }
         case .throttled:
             throttled.increment()
             lastState.withLock { $0 = State() }
-        case .refused where attempts.withLock({ $0.isRefusalFinal(of: attempt, afterRetries: delivery.attempts) }):
+        case .refused(let refusal)
+        where attempts.withLock({ $0.isFinal(refusal, of: attempt, afterRetries: retries) }):
             break
         case .deferred(let reply), .refused(.recipient(let reply)), .refused(.content(let reply)):
             lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }

@@ -15,8 +15,8 @@ final class Mailer: Sendable {
 
     let settings: MailSettings
     let monitor: MailServerMonitor
+    let retryQueues: RetryQueues
     private let reports: MailReporter
-    private let retryQueues: RetryQueues
     private let limit: MailLimit
     private let delayed = Counter(label: "caramelo.delayed.mails")
 
@@ -57,12 +57,14 @@ final class Mailer: Sendable {
         }
         // An operator has asked for a replayed mail.
         let isLimited = notification.limitPolicy != .unlimited && !delivery.isReplay
-        if isLimited, !limit.admit(email) { return beyondLimit(notification, delivery) }
+        // A mail that the limit has deferred counts in the current hour, because the hour of its event stays full.
+        let time = Deferral.hourlyLimit.detail(in: delivery) == nil ? notification.occurredAt : notification.validAt
+        if isLimited, !limit.admit(email, at: time) { return beyondLimit(notification, delivery) }
         var isSent = false
-        defer { if !isSent, isLimited { limit.release(email) } }
+        defer { if !isSent, isLimited { limit.release(email, at: time) } }
         do {
             let mail = settings.mail(notification, to: address, sequences: sequences)
-            let result = try await transmit(mail, of: delivery)
+            let result = try await transmit(mail, of: delivery, as: attempt(to: address, notification, delivery))
             isSent = result == .sent
             return classify(result, of: notification, delivery)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
@@ -72,10 +74,22 @@ final class Mailer: Sendable {
         }
     }
 
-    private func transmit(_ mail: Mail, of delivery: Delivery) async throws -> SMTPResult {
+    private func attempt(to address: MailAddress, _ notification: Notification, _ delivery: Delivery)
+        -> MailAttempts.Attempt
+    {
+        // After a correction, the earlier reply may have been about the former address.
+        let isReaddressed = notification.parts.contains { $0.before.email != nil }
+        return MailAttempts.Attempt(
+            to: address.description, waited: retryQueues.timeWaited(by: delivery),
+            earlierReply: isReaddressed ? nil : Deferral.server.detail(in: delivery), now: .now)
+    }
+
+    private func transmit(_ mail: Mail, of delivery: Delivery, as attempt: MailAttempts.Attempt) async throws
+        -> SMTPResult
+    {
         let client = settings.server
         return try await withGracefulShutdownHandler {
-            try await monitor.send(mail, of: delivery, waited: retryQueues.timeWaited(by: delivery))
+            try await monitor.send(mail, of: delivery, as: attempt)
         } onGracefulShutdown: {
             client.endWithin(Self.shutdownTimeout)
         }
@@ -94,7 +108,7 @@ final class Mailer: Sendable {
             if wait < Self.maxWait { return .notSent(retryQueues.postpone(delivery)) }
             return .notSent(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
         case .deferred(let reply):
-            return deferred(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
+            return deferred(notification, Deferral.server.error(reply.withMaskedAddresses))
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let reason):
             reports.add(notification, reason: MailReporter.deferredReason)
@@ -108,7 +122,7 @@ final class Mailer: Sendable {
     }
 
     private func beyondLimit(_ notification: Notification, _ delivery: Delivery) -> Result {
-        let detail = "the address has reached its limit of \(limit.maxPerHour) mails per hour (MAIL_HOURLY_LIMIT)"
+        let detail = Deferral.hourlyLimit.error("\(limit.maxPerHour) mails per hour (MAIL_HOURLY_LIMIT)")
         // A mail that the limit has admitted before keeps its retries.
         let wasTried = delivery.attempts > 0 || delivery.wasThrottled || delivery.mayHaveBeenSent
         guard wasTried || notification.limitPolicy == .deferred else {

@@ -12,7 +12,7 @@ extension English: TripWording {
         let to = to(first)
         let flight = first.flightID.map { " \($0)" } ?? ""
         return switch notice {
-        case .confirmed: "Your \(count) bookings are confirmed. Have a good trip!"
+        case .confirmed: "Your \(count) bookings are confirmed."
         case .rejected: "We could not confirm your \(count) bookings. \(cause(first))"
         case .cancelled:
             "Your \(count) bookings\(to) are cancelled, and the loyalty points for their prices are withdrawn."
@@ -23,7 +23,7 @@ extension English: TripWording {
             "Your \(count) bookings\(to) are moved to another flight:\(flight). Their prices stay the same."
         case .otherDeparture: "Your flight\(flight)\(to) departs at another time. Your seats are kept."
         case .changed: "Your \(count) bookings are changed. Their prices stay the same."
-        case .exchanged: "Your trip is changed: your \(count) new bookings are confirmed. Have a good trip!"
+        case .exchanged: "Your trip is changed: your \(count) new bookings are confirmed."
         case .replaced: "Your \(count) former bookings are replaced, and are no longer valid."
         case .addressCorrected: "From now on, mails about these bookings come to this address."
         case .resent: "We are sending this again on request. It shows the trip as it is now."

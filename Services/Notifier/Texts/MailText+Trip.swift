@@ -55,10 +55,6 @@ extension MailText {
     private static func paragraphs(of members: [Notification], in trip: Notification, _ wording: any Wording)
         -> [String]
     {
-        func sentence(_ notice: Notice, _ booking: BookingOutcome, count: Int) -> String {
-            let plural = count > 1 ? wording.sentence(notice, booking, count: count) : nil
-            return (plural ?? wording.sentence(notice, booking)).onOneLine
-        }
         let entries = members.flatMap { member in member.notices.map { (notice: $0, booking: member.booking) } }
         let groups = entries.filter { !closingNotices.contains($0.notice) }.grouped { notice, booking in
             perFlightNotices.contains(notice) ? ["\(notice)", booking.flightID, booking.destination] : ["\(notice)"]
@@ -66,14 +62,16 @@ extension MailText {
         let sentences = groups.map { group in
             // The rejection of a group is explained by the booking that caused it.
             let first = group.first { $0.booking.reason != .group } ?? group[0]
-            return sentence(first.notice, first.booking, count: group.count)
+            return wording.paragraph(first.notice, first.booking, among: group.map(\.booking), at: trip.validAt)
         }
         var all = entries.map(\.notice)
         if trip.kind == .followUp { all.append(.followUp) }
         let hasSeats = trip.others.hasPending || trip.bookings.contains { $0.status == .confirmed }
         if !hasSeats, all.contains(.cancelled) || all.contains(.refund) { all.append(.nothingLeft) }
         return sentences
-            + closingNotices.filter(all.contains).map { sentence($0, members[0].booking, count: members.count) }
+            + closingNotices.filter(all.contains).map {
+                wording.paragraph($0, members[0].booking, among: members.map(\.booking), at: trip.validAt)
+            }
     }
 
     /// The section with the totals of the confirmed bookings or, if there are none, of the cancelled bookings; nil if

@@ -52,7 +52,9 @@ struct MailText: Equatable {
         greeting = Self.greeting(notification, style)
         subject = Self.subject(notification, style).onOneLine
         warning = Self.warning(notification, style)
-        paragraphs = notification.notices.map { wording.sentence($0, booking).onOneLine }
+        paragraphs = notification.notices.map {
+            wording.paragraph($0, booking, among: [booking], at: notification.validAt)
+        }
         let details = notification.kind == .welcome ? [.number, .request] : Detail.allCases
         sections = [Section(rows: Self.rows(details, of: notification, style))]
         help = Self.help(booking, style)

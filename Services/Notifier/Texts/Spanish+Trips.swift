@@ -20,7 +20,7 @@ extension Spanish: TripWording {
         let to = to(first)
         let flight = first.flightID.map { " \($0)" } ?? ""
         return switch notice {
-        case .confirmed: "Sus \(count) reservas están confirmadas. ¡Buen viaje!"
+        case .confirmed: "Sus \(count) reservas están confirmadas."
         case .rejected: "No pudimos confirmar sus \(count) reservas. \(cause(first))"
         case .cancelled: "Sus \(count) reservas\(to) quedan canceladas, y los puntos de sus precios se anulan."
         case .seatLost:
@@ -32,7 +32,7 @@ extension Spanish: TripWording {
         case .otherFlight: "Sus \(count) reservas\(to) pasaron a otro vuelo:\(flight). Los precios siguen iguales."
         case .otherDeparture: "Su vuelo\(flight)\(to) sale a otra hora. Sus puestos se mantienen."
         case .changed: "Sus \(count) reservas quedaron modificadas. Los precios siguen iguales."
-        case .exchanged: "Su viaje quedó modificado: sus \(count) nuevas reservas están confirmadas. ¡Buen viaje!"
+        case .exchanged: "Su viaje quedó modificado: sus \(count) nuevas reservas están confirmadas."
         case .replaced: "Sus \(count) reservas anteriores fueron reemplazadas y ya no son válidas."
         case .addressCorrected: "Desde ahora, los mensajes sobre estas reservas llegan a esta dirección."
         case .resent: "Le reenviamos este mensaje porque nos lo pidieron. Muestra el viaje como está ahora."

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloSMTP
 import CarameloTime
 
 /// The texts of mails in one language, and that language's formats for amounts and times.
@@ -7,6 +8,9 @@ protocol Wording: TripWording, Sendable {
     var language: String { get }
     /// The request for a comment after the journey. A URL follows it.
     var invitation: String { get }
+    /// The sentence after a confirmation, unless ``departurePassed`` applies.
+    var goodTrip: String { get }
+    var departurePassed: String { get }
     /// The prefix of the subject of a mail about an earlier departure.
     var earlierMark: String { get }
     /// The prefix of a cancelled calendar entry's title. Some calendars keep showing cancelled entries.
@@ -69,6 +73,18 @@ enum TripHeading {
 }
 
 extension Wording {
+    /// The paragraph for a notice about one or more bookings.
+    /// - Parameter time: when the mail is written.
+    func paragraph(_ notice: Notice, _ first: BookingOutcome, among bookings: [BookingOutcome], at time: Timestamp)
+        -> String
+    {
+        let plural = bookings.count > 1 ? sentence(notice, first, count: bookings.count) : nil
+        let text = (plural ?? sentence(notice, first)).onOneLine
+        guard notice == .confirmed || notice == .exchanged else { return text }
+        let isAhead = bookings.contains { $0.departsAt ?? .latest > time }
+        return "\(text) \(isAhead ? goodTrip : departurePassed)"
+    }
+
     /// Formats a duration, rounded up to minutes. A duration below two days is given in hours, because "1 day" sounds
     /// less exact.
     func length(_ seconds: Int) -> String {

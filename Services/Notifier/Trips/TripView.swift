@@ -8,8 +8,8 @@ struct TripView: Sendable {
         case none
         /// A member has changed between the two queries.
         case changed
-        /// booking-intake has not replied for this long.
-        case unavailable(for: Duration)
+        case forbidden
+        case unavailable
     }
 
     /// The members that are not pending, ordered by booking number.
@@ -22,7 +22,8 @@ struct TripView: Sendable {
     /// size limit.
     static func read(for event: Notification, from intake: any Intake) async -> Result {
         let lookup = await intake.booking(event.booking.requestID, tripAt: event.tripTime)
-        if case .unavailable(let time) = lookup { return .unavailable(for: time) }
+        if case .unavailable = lookup { return .unavailable }
+        if case .forbidden = lookup { return .forbidden }
         guard case .found(let own) = lookup, let trip = own.trip else { return .none }
 
         let decided = trip.filter { $0.state != .pending }
@@ -30,7 +31,7 @@ struct TripView: Sendable {
         let otherIDs = Set(decided.map(\.requestID) + event.events.map(\.booking.requestID)).subtracting([own.requestID]
         )
         for lookup in await intake.lookUp(otherIDs.map { BookingLookup($0) }) {
-            if case .unavailable(let time) = lookup { return .unavailable(for: time) }
+            if case .unavailable = lookup { return .unavailable }
             if case .found(let booking) = lookup { view.bookings[booking.requestID] = booking }
         }
         for member in decided {

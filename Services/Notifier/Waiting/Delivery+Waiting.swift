@@ -2,17 +2,19 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// The headers of a throttled mail, which waits in a retry queue without having failed.
+/// The headers of a postponed mail, which waits in a retry queue without having failed.
 extension Delivery {
-    /// The time at which the mail was first postponed.
+    /// The time at which the mail was first throttled.
     static let throttledHeader = "caramelo-throttled-since"
     private static let waitHeader = "caramelo-may-wait-until"
     private static let maxWaitMilliseconds: Int64 = 900
 
-    /// The time since the mail was first postponed; nil if it never was.
+    /// The time since the mail was first throttled; nil if it never was.
     var throttledTime: Duration? { age(ofHeader: Self.throttledHeader) }
 
     var wasThrottled: Bool { throttledTime != nil }
+
+    var wasPostponed: Bool { age(ofHeader: Self.waitHeader) != nil }
 
     /// How much longer a worker may hold the mail, in order to space throttled attempts evenly.
     ///
@@ -24,10 +26,10 @@ extension Delivery {
     }
 
     /// The event, addressed to a retry queue.
-    func postponed(by delay: RetrySchedule.Delay) -> OutgoingMessage {
+    func postponed(by delay: RetrySchedule.Delay, isThrottled: Bool) -> OutgoingMessage {
         let now = Int64(Timestamp.now.milliseconds)
         var next = unbundled().message
-        if !wasThrottled { next.headers[Self.throttledHeader] = .int(now) }
+        if isThrottled, !wasThrottled { next.headers[Self.throttledHeader] = .int(now) }
         // Random, so that mails that were postponed together do not keep returning together.
         let allowedWait = Int64.random(in: 0...Self.maxWaitMilliseconds)
         next.headers[Self.waitHeader] = .int(now + Int64(delay.milliseconds) + allowedWait)

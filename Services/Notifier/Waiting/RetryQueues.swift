@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Postpones throttled mails in the retry queues without using an attempt.
+/// Postpones mails that are throttled or wait for booking-intake, in the retry queues and without using an attempt.
 ///
 /// Each mail that returns from a retry queue costs work. So each retry queue takes a limited number of mails at a time,
 /// and the rest of a large backlog goes to the queues with longer delays.
@@ -24,14 +24,14 @@ final class RetryQueues: Sendable {
     /// Returns the disposition that moves the mail to the first suitable retry queue that has room.
     /// - Parameter pause: the known minimum wait. The search begins at the longest delay that does not exceed it.
     func postpone(
-        _ delivery: Delivery, pause: Duration = .zero, now: ContinuousClock.Instant = .now
+        _ delivery: Delivery, pause: Duration = .zero, isThrottled: Bool = true, now: ContinuousClock.Instant = .now
     ) -> Disposition {
         let delays = schedule.delays
         let shortest = delays.lastIndex { .milliseconds($0.milliseconds) <= pause } ?? 0
         let delay = delays[shortest...].first { delay in
             reserve(Key(queue: delivery.queue, delay: .milliseconds(delay.milliseconds)), now: now)
         }
-        return .done([delivery.postponed(by: delay ?? delays[delays.count - 1])])
+        return .done([delivery.postponed(by: delay ?? delays[delays.count - 1], isThrottled: isThrottled)])
     }
 
     /// The minimum time that a mail has spent in retry queues since its first failed attempt.

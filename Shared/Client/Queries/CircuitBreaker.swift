@@ -4,7 +4,6 @@ import CarameloLocking
 /// its own timeout.
 package final class CircuitBreaker: Sendable {
     private struct Outage {
-        let start: ContinuousClock.Instant
         let lastFailure: ContinuousClock.Instant
         let error: ClientError
     }
@@ -31,11 +30,6 @@ package final class CircuitBreaker: Sendable {
         self.onOutage = onOutage
     }
 
-    /// The time since the first failure of the current outage; zero if the last query got a reply.
-    package func outageDuration(at now: ContinuousClock.Instant = .now) -> Duration {
-        outage.withLock { $0.map { now - $0.start } } ?? .zero
-    }
-
     /// - Throws: the last error, until the pause after it has ended.
     package func check(at now: ContinuousClock.Instant = .now) throws(ClientError) {
         guard let outage = outage.withLock({ $0 }) else { return }
@@ -47,9 +41,8 @@ package final class CircuitBreaker: Sendable {
 
     package func recordFailure(_ error: ClientError, at now: ContinuousClock.Instant = .now) {
         let isNew = outage.withLock { outage in
-            let ongoing = outage.flatMap { now - $0.lastFailure < Self.outageSeparation ? $0 : nil }
-            outage = Outage(start: ongoing?.start ?? now, lastFailure: now, error: error)
-            return ongoing == nil
+            defer { outage = Outage(lastFailure: now, error: error) }
+            return outage.map { now - $0.lastFailure >= Self.outageSeparation } ?? true
         }
         if isNew { onOutage(error) }
     }

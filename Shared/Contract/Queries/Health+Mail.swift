@@ -10,6 +10,10 @@ extension ServiceHealth {
         package var lastSuccessMilliseconds: Int?
         /// The time for which all mails of this replica have failed; nil unless that is the dependency's problem.
         package var failingMilliseconds: Int?
+        /// `true` if wrong addresses would explain all of those failures.
+        package var suspectsAddresses: Bool?
+        /// The time since the server last accepted a mail of this replica that had been refused or deferred before.
+        package var lastRecoveryMilliseconds: Int?
 
         package init(isConfigured: Bool, leavesMails: Bool? = nil) {
             self.isConfigured = isConfigured
@@ -21,6 +25,8 @@ extension ServiceHealth {
             case leavesMails = "standby"
             case lastSuccessMilliseconds = "last_success_ms"
             case failingMilliseconds = "failing_ms"
+            case suspectsAddresses = "addresses_suspected"
+            case lastRecoveryMilliseconds = "last_recovery_ms"
         }
     }
 
@@ -37,5 +43,13 @@ extension ServiceHealth.Dependency {
     /// Whether the mail server works, and has accepted a mail of this replica within the given time.
     package func hasSucceeded(withinMilliseconds limit: Int) -> Bool {
         problem == nil && usage?.lastSuccessMilliseconds.map { $0 < limit } == true
+    }
+
+    /// Whether this replica's mails fail because of their addresses, as far as the other replicas can tell. The others
+    /// get the retries of those mails, and have since sent only mails that had not failed.
+    package func failsForAddresses(beside others: [Self]) -> Bool {
+        guard usage?.suspectsAddresses == true, let failing = usage?.failingMilliseconds else { return false }
+        let sending = others.filter { $0.hasSucceeded(withinMilliseconds: failing) }
+        return !sending.isEmpty && sending.allSatisfy { $0.usage?.lastRecoveryMilliseconds ?? .max >= failing }
     }
 }

@@ -6,6 +6,10 @@ import Testing
 /// A replica of notifier.
 private enum Replica {
     case idle, sending, refused, unreachable, withoutServer, logging
+    /// The server has refused its recipients as unknown.
+    case refusedAddresses
+    /// The server has accepted a mail that had been refused before.
+    case sendingRetries
 
     func reply(id: Int, consumers: Int, messages: Int = 0) -> ServiceHealth {
         var health = ServiceHealth(of: .notifier)
@@ -14,14 +18,19 @@ private enum Replica {
             $0.name == QueueName.notifications
                 ? .init($0.name, messages: messages, consumers: consumers) : .init($0.name, messages: 0, consumers: 1)
         }
-        let problem = [Self.refused: "every mail fails: 554 The account has reached its limit", .unreachable: "closed"]
+        let problem = [
+            Self.refused: "every mail fails: 554 The account has reached its limit", .unreachable: "closed",
+            .refusedAddresses: "every mail fails: 550 5.1.1 No such user",
+        ]
         var server = ServiceHealth.Dependency("mail", problem: problem[self])
         if self != .unreachable {
             let isConfigured = self != .withoutServer && self != .logging
             server.usage = .init(isConfigured: isConfigured, leavesMails: isConfigured ? nil : self == .withoutServer)
         }
-        server.usage?.lastSuccessMilliseconds = self == .sending ? 1_000 : 50_000
-        if self == .refused {
+        server.usage?.lastSuccessMilliseconds = self == .sending || self == .sendingRetries ? 1_000 : 50_000
+        server.usage?.lastRecoveryMilliseconds = self == .sendingRetries ? 1_000 : 50_000
+        if self == .refused || self == .refusedAddresses {
+            server.usage?.suspectsAddresses = self == .refusedAddresses
             server.usage?.failingMilliseconds = 30_000
             health.stalls = [.init(QueueName.notifications, seconds: 10, error: problem[self])]
         }
@@ -38,6 +47,10 @@ private let situations: [([Replica], HealthReport.State, [String])] = [
     ([.refused, .unreachable], .failing, ["server_fails"]),
     ([.refused, .sending], .ok, ["not_ready"]),
     ([.refused, .refused, .sending], .ok, ["not_ready"]),
+    ([.refusedAddresses, .sending], .ok, []),
+    ([.refusedAddresses, .refusedAddresses, .sending], .ok, []),
+    ([.refusedAddresses, .sendingRetries], .ok, ["not_ready"]),
+    ([.refusedAddresses, .refused], .failing, ["server_fails"]),
     ([.withoutServer, .idle], .ok, ["smtp_url_differs"]),
     ([.logging, .idle], .ok, ["smtp_url_differs"]),
     ([.withoutServer, .refused], .failing, ["server_fails", "smtp_url_differs"]),
@@ -58,6 +71,16 @@ private struct MailHealthTests {
         #expect(findings.map(\.code) == codes)
         #expect(findings.allSatisfy { $0.level == .problem && $0.fix.contains("SMTP_URL") })
         #expect(report.servers.first { $0.service == "notifier" }?.state == server)
+    }
+
+    @Test(
+        "blames no setting while only recipients are refused",
+        arguments: [[Replica.refusedAddresses], [.refusedAddresses, .idle], [.refusedAddresses, .refusedAddresses]])
+    func addresses(replicas: [Replica]) {
+        var replies = HealthReplies()
+        replies.byService[.notifier] = replicas.enumerated().map { $1.reply(id: $0, consumers: replicas.count) }
+        let fixes = HealthReport(replies, in: .english).findings.filter { $0.service == "notifier" }.map(\.fix)
+        #expect(fixes.map { $0.contains("Check the addresses") && !$0.contains("SMTP_URL") } == [true])
     }
 
     @Test(

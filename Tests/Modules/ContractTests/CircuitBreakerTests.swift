@@ -14,17 +14,17 @@ import Testing
         try breaker.check(at: start + .seconds(seconds))
     }
 
-    @Test("reports each outage once, and measures it from its first failure")
+    @Test("reports each outage once")
     func outages() {
         let reports = Mutex(0)
         let breaker = CircuitBreaker(pause: .seconds(10)) { _ in reports.withLock { $0 += 1 } }
-        for (second, duration) in [(0, 0), (600, 600), (1_200, 1_200), (2_100, 0)] {
+        func count(afterFailureAt second: Int) -> Int {
             breaker.recordFailure(Self.timeout, at: start + .seconds(second))
-            #expect(breaker.outageDuration(at: start + .seconds(second)) == .seconds(duration))
+            return reports.withLock { $0 }
         }
-        let count = reports.withLock { $0 }
-        #expect(count == 2)
+        let counts = [0, 600, 1_200, 2_100].map(count)
         breaker.recordReply()
-        #expect(breaker.outageDuration(at: start + .seconds(2_101)) == .zero)
+        let countAfterReply = count(afterFailureAt: 2_101)
+        #expect(counts == [1, 1, 1, 2] && countAfterReply == 3)
     }
 }

@@ -64,10 +64,21 @@ struct DepartureMailTests {
             mail.sections[0].rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)
     }
 
-    @Test("do not add a warning to a late confirmation if the flight has departed")
+    @Test("do not add a warning or a wish to a late confirmation if the flight has departed")
     func lateConfirmation() async throws {
         intake.store(booked.on("AV1", hours: Self.past))
         _ = try await notifications(server, intake: intake).disposition(on: delivery(booked.on("AV1")))
-        #expect(try texts().map { $0.contains("ANTES") } == [false])
+        #expect(try texts().map { $0.contains("ANTES") || $0.contains("Buen viaje") } == [false])
+        #expect(try texts().map { $0.contains("está confirmada. La hora de salida ya pasó.\n") } == [true])
+    }
+
+    @Test(
+        "end a confirmation or an exchange with a wish only before the departure", arguments: [-1, 0], [false, true])
+    func wish(secondsAfterDeparture: Int, isExchange: Bool) throws {
+        var mail = Notification.outcome(booked.on("AV1"))
+        mail.booking.replaces = isExchange ? "former" : nil
+        mail.checkedAt = evening.advanced(bySeconds: secondsAfterDeparture)
+        let ending = secondsAfterDeparture < 0 ? "Have a good trip!" : "The departure time has already passed."
+        #expect(try text(mail, "en").paragraphs[0].hasSuffix("to San Andrés is confirmed. " + ending))
     }
 }

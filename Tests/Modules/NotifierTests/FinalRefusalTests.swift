@@ -7,13 +7,19 @@ import Testing
 struct FinalRefusalTests {
     /// The seconds from a mail's first attempt to each of its attempts.
     private static let schedule = [0, 1, 6, 36, 156, 756, 1_356]
+    /// Stalwart, maddy and mox also deny relaying with this status.
+    private static let unknownUser = "550 5.1.1 No such user"
 
     /// Sends mails, and retries those that the server refuses.
     /// - Parameters:
     ///   - mails: the second of each mail's first attempt, and its address.
     ///   - accepts: whether the server accepts an address at a second.
+    ///   - reply: the server's refusal of an address.
     /// - Returns: for each address that was given up, the seconds since the first attempt.
-    private func givenUp(_ mails: [(Int, String)], accepts: (String, Int) -> Bool) -> [String: Int] {
+    private func givenUp(
+        _ mails: [(Int, String)], reply: (String) -> String = { _ in FinalRefusalTests.unknownUser },
+        accepts: (String, Int) -> Bool
+    ) -> [String: Int] {
         let attempts = mails.enumerated().flatMap { index, mail in
             Self.schedule.enumerated().map { (second: mail.0 + $1, index: index, retries: $0) }
         }
@@ -21,12 +27,13 @@ struct FinalRefusalTests {
         var (finished, givenUp) = (Set<Int>(), [String: Int]())
         for (second, index, retries) in attempts.sorted(by: <) where !finished.contains(index) {
             let (address, waited) = (mails[index].1, Self.schedule[retries])
-            // Stalwart, maddy and mox deny relaying with the status of a bad address.
-            let result = accepts(address, second) ? SMTPResult.sent : .refused(.recipient("550 5.1.1 No such user"))
-            let attempt = replica.attempt(address, result, at: second, waited: waited)
+            let refusal = SMTPRefusal.recipient(reply(address))
+            let result = accepts(address, second) ? SMTPResult.sent : .refused(refusal)
+            let attempt = replica.attempt(
+                address, result, at: second, waited: waited, earlierReply: retries > 0 ? reply(address) : nil)
             if result == .sent {
                 finished.insert(index)
-            } else if replica.attempts.isRefusalFinal(of: attempt, afterRetries: retries) {
+            } else if replica.attempts.isFinal(refusal, of: attempt, afterRetries: retries) {
                 finished.insert(index)
                 givenUp[address] = waited
             }
@@ -58,5 +65,47 @@ struct FinalRefusalTests {
     func relayingDenied() {
         let mails = (0..<300).map { ($0, $0 % 5 == 0 ? "staff\($0 % 3)" : "passenger\($0)") }
         #expect(givenUp(mails) { address, _ in address.hasPrefix("staff") }.isEmpty)
+    }
+
+    /// A server that accepts a number of mails within any period of some seconds, or within each such period.
+    private func limit(_ count: Int, seconds: Int, isSliding: Bool) -> (String, Int) -> Bool {
+        var accepted: [Int] = []
+        return { _, second in
+            accepted.removeAll { isSliding ? $0 <= second - seconds : $0 / seconds < second / seconds }
+            guard accepted.count < count else { return false }
+            accepted.append(second)
+            return true
+        }
+    }
+
+    @Test(
+        "is kept under a rate limit, with or without new mails beside the backlog",
+        arguments: [(12, 10, 30), (12, 5, 100), (1, 1, 20), (20, 30, 90), (60, 60, 200), (100, 600, 150)], [0, 3, 8])
+    func rateLimit(server: (Int, Int, Int), tenthsOfLimitInNewMails: Int) {
+        let (count, seconds, backlog) = server
+        let new = 1_400 * count * tenthsOfLimitInNewMails / (10 * seconds)
+        let mails = (0..<backlog).map { (0, "waiting\($0)") } + (0..<new).map { (1_400 * $0 / new, "new\($0)") }
+        for isSliding in [true, false] {
+            let accepts = limit(count, seconds: seconds, isSliding: isSliding)
+            #expect(givenUp(mails, accepts: accepts).isEmpty, "sliding: \(isSliding)")
+        }
+    }
+
+    @Test("is kept if the server limits the mails to a recipient that it has accepted", arguments: [true, false])
+    func knownRecipient(isLimit: Bool) {
+        let mails = [(0, "agency"), (10, "agency")] + (0..<50).map { ($0, "passenger\($0)") }
+        let reply = isLimit ? "550 5.2.1 Too many mails to this user" : Self.unknownUser
+        let results = givenUp(mails, reply: { _ in reply }) { address, second in address != "agency" || second == 0 }
+        #expect(results == (isLimit ? [:] : ["agency": 36]))
+    }
+
+    @Test("is given up for a wrong address, although other mails have met a limit with another status")
+    func mistypedBesideLimit() {
+        let mails = [(0, "typo"), (0, "limited")] + (1..<50).map { ($0, "passenger\($0)") }
+        let results = givenUp(mails, reply: { $0 == "typo" ? Self.unknownUser : "550 Rate limited" }) {
+            address, second in
+            address != "typo" && second > 0
+        }
+        #expect(results == ["typo": 36])
     }
 }

@@ -8,8 +8,8 @@ final class IntakeInMemory: Intake {
     struct State {
         var bookings: [String: BookingOutcome] = [:]
         var lost: Set<String> = []
-        /// The duration of a simulated outage. While it is set, queries and reports fail.
-        var outage: Duration?
+        /// During an outage, queries and reports fail.
+        var hasOutage = false
         /// The request ids of the only trip.
         var trip: [String] = []
         /// The members whose latest outcome belongs to a later transaction.
@@ -65,16 +65,16 @@ final class IntakeInMemory: Intake {
 
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 
-    func setOutage(for time: Duration?) { state.withLock { $0.outage = time } }
+    func setOutage(_ hasOutage: Bool) { state.withLock { $0.hasOutage = hasOutage } }
 
     func lookUp(_ lookups: [BookingLookup]) -> [Lookup] { lookups.map { result(of: $0.requestID, tripAt: $0.tripAt) } }
 
     private func result(of requestID: String, tripAt: Timestamp?) -> Lookup {
         state.withLock { state in
             state.queryCount += 1
-            if let outage = state.outage { return .unavailable(for: outage) }
+            if state.hasOutage { return .unavailable }
             if state.lost.contains(requestID) { return .lost }
-            guard var booking = state.bookings[requestID] else { return .refused }
+            guard var booking = state.bookings[requestID] else { return .invalid }
             if tripAt != nil, !state.trip.isEmpty {
                 booking.trip = state.trip.filter { state.bookings[$0]?.email ?? booking.email == booking.email }
                     .compactMap(state.member)
@@ -85,8 +85,8 @@ final class IntakeInMemory: Intake {
 
     func publish(_ reports: MailReports) -> Bool {
         state.withLock { state in
-            if state.outage == nil { state.reports.append(reports) }
-            return state.outage == nil
+            if !state.hasOutage { state.reports.append(reports) }
+            return !state.hasOutage
         }
     }
 

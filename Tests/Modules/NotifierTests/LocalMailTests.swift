@@ -97,14 +97,13 @@ struct LocalMailTests {
         #expect(text.contains("12:00 PM, Madrid time") && text.contains("2:00 PM, Sevilla time"))
     }
 
-    @Test("keep the zones in a follow-up that cannot be checked")
+    @Test("keep the zones in a follow-up")
     func followUp() async throws {
         let replica = try replica()
         let messages = try await replica.handle(delivery(booking()), on: server) {
             intake.store(booking(departs: "2031-03-30T12:00:00Z"))
         }
         let followUp = try #require(try followUps(in: messages).first)
-        intake.setOutage(for: .seconds(1))
         _ = try await replica.disposition(on: delivery(JSON.encode(followUp), FollowUp.routingKey))
         #expect(try lastText().contains("Departure: Sunday, March 30, 2031, 1:00 PM, Tenerife time"))
     }

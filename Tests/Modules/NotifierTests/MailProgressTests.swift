@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloMailServer
+import CarameloRuntime
 import CarameloSMTP
 import CarameloSupport
 import Testing
@@ -86,6 +87,27 @@ struct MailProgressTests {
         let (monitor, start) = try await refusedReplica(server)
         monitor.compare(with: otherReplica(isSending: isOtherSending), now: start + .seconds(60))
         #expect((monitor.stall(now: start + .seconds(60)) == nil) == isOtherSending)
+    }
+
+    @Test(
+        "is attributed to wrong addresses if another replica sends only mails that had not failed",
+        arguments: [("550 5.1.1 Unknown", true), ("550 Unrouteable address", true), ("554 5.7.1 Denied", false)],
+        [false, true])
+    func wrongAddresses(refusal: (String, Bool), isRetryAccepted: Bool) async throws {
+        let (reply, mayBeMistyped) = refusal
+        let (refusing, accepting) = (try MailServer(#"{"refuses": "\#(reply)"}"#), try MailServer())
+        defer { for server in [refusing, accepting] { server.stop() } }
+        let (first, second) = (try notifications(refusing), try notifications(accepting))
+        let events = (1...10).map { delivery(confirmed("r\($0)", email: "passenger\($0)@example.org")) }
+        let dispositions = try await first.handle(events)
+        let refused = try #require(retry(of: events[0], after: dispositions[0]))
+        _ = try await second.disposition(on: isRetryAccepted ? refused : delivery(confirmed()))
+
+        let (monitor, now) = (try #require(first.mailer?.monitor), ContinuousClock.now + .seconds(25))
+        var other = ServiceHealth.Dependency("mail", problem: nil)
+        other.usage = second.mailer?.monitor.usage(now: now)
+        monitor.compare(with: [other], now: now)
+        #expect(monitor.isStallExcused(now: now) == (mayBeMistyped && !isRetryAccepted))
     }
 
     @Test("is bad again at the first failure of a trial, and the next trial comes later")

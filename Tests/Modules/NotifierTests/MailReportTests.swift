@@ -25,9 +25,9 @@ struct MailReportTests {
         let welcome = CustomerRegistered(
             requestID: "r0", bookingNumber: 1042, occurredAt: dawn, email: "juan@example.com", passengerName: "Juan")
         _ = try await notifications.handle(events + [delivery(welcome)])
-        intake.setOutage(for: .zero)
+        intake.setOutage(true)
         await notifications.reports.publish()
-        intake.setOutage(for: nil)
+        intake.setOutage(false)
         await notifications.finish()
         #expect(
             reports == ["r0 confirmed sent", "later confirmed put_off", "refused confirmed put_off"])
@@ -83,6 +83,29 @@ struct MailReportTests {
                 "a confirmed sent", "b confirmed hourly_limit", "c confirmed hourly_limit", "a changed put_off",
                 "a cancelled put_off", "b changed sent", "b cancelled sent", "c changed sent",
             ])
+    }
+
+    @Test("is no flood if the mails were caused in different hours")
+    func backlog() async throws {
+        let events = [1, 2, 3, 3].enumerated().map { confirmed("r\($0)", at: dawn.advanced(bySeconds: -$1 * 3_600)) }
+        let dispositions = try await notifications(server, ["MAIL_HOURLY_LIMIT": "1"]).handle(
+            events.map { delivery($0) })
+        #expect(dispositions.map(summary) == ["done", "done", "done", "hourly_limit"])
+    }
+
+    @Test("counts in a later hour once the limit has deferred it")
+    func deferredByLimit() async throws {
+        let notifications = try notifications(server, ["MAIL_HOURLY_LIMIT": "1"], intake: intake)
+        let cancellations = ["a", "b", "c"].map { confirmed($0).cancelled(at: dawn) }
+        for cancellation in cancellations { intake.store(cancellation) }
+        let events = cancellations.map { delivery($0) }
+        intake.stopClock(at: dawn)
+        let first = try await notifications.handle(events)
+        try #require(first.map(summary) == ["done", "for days", "for days"])
+        let retries = zip(events, first).dropFirst().compactMap(retry)
+        #expect(try await notifications.handle(retries).map(summary) == ["for days", "for days"])
+        intake.stopClock(at: dawn.advanced(bySeconds: 3_600))
+        #expect(try await notifications.handle(retries).map(summary) == ["done", "for days"])
     }
 
     @Test("has the contact as Reply-To, if the contact is an address")

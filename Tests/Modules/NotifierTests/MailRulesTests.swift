@@ -39,10 +39,10 @@ struct MailRulesTests {
         Row(
             testDescription: "a departure in the past", expected: "skip",
             event: .change(booked.change(to: departed, .flightRescheduled)), lookup: .found(departed)),
-        Row(testDescription: "recent, in an outage", expected: "send", age: 30, lookup: .unavailable(for: .zero)),
-        Row(testDescription: "old, in an outage", expected: "wait", lookup: .unavailable(for: .zero)),
-        Row(testDescription: "old, in a long outage", expected: "wait", lookup: .unavailable(for: .seconds(900))),
-        Row(testDescription: "without permission to query", expected: "send", lookup: .refused),
+        Row(testDescription: "new, in an outage", expected: "send", age: 0, lookup: .unavailable),
+        Row(testDescription: "recent, in an outage", expected: "wait", age: 2, lookup: .unavailable),
+        Row(testDescription: "old, in an outage", expected: "wait", lookup: .unavailable),
+        Row(testDescription: "without permission to query", expected: "retry", lookup: .forbidden),
     ]
 
     @Test("depends on the event, the booking and the earlier mails", arguments: table)
@@ -55,22 +55,12 @@ struct MailRulesTests {
         #expect(name(of: decision) == row.expected)
     }
 
-    @Test(
-        "waits for a trip only briefly, and never if the mail is urgent",
-        arguments: [(1, false, "wait"), (30, false, "split"), (1, true, "split")])
-    func trip(outage: Int, isUrgent: Bool, expected: String) {
-        var (memory, event) = (MailMemory(), Notification.outcome(booked))
-        event.tripMail = TripMail()
-        event.tripMail?.outcomes = [booked, confirmed("request-2")]
-        let rules = MailRules(now: dawn, isUrgent: isUrgent)
-        #expect(name(of: rules.decide(event, trip: .unavailable(for: .seconds(outage)), &memory)) == expected)
-    }
-
     private func name(of decision: MailDecision) -> String {
         switch decision {
         case .send(let mail): mail.isUpdated ? "update" : "send"
         case .skip, .covered: "skip"
         case .wait: "wait"
+        case .retry: "retry"
         case .split: "split"
         case .readBooking, .readTrip: "read"
         }

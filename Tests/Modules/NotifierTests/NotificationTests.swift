@@ -71,9 +71,12 @@ struct NotificationTests {
         let notifications = try notifications(server, intake: intake)
         var message = AMQPMessage(body: JSON.encode(confirmed(email: name + "@example.com")))
         message.headers[FailureHeader.attempts] = .int(3)
+        let neverRefused = OutgoingMessage(to: "", routingKey: QueueName.notifications, message: message).delivered
+        message.headers[FailureHeader.lastError] = .text(Deferral.server.error("550 No"))
         let retry = OutgoingMessage(to: "", routingKey: QueueName.notifications, message: message).delivered
         #expect(summary(try await notifications.disposition(on: retry)) == "for days")
         _ = try await notifications.handle(["a", "b"].map { delivery(confirmed($0, email: $0 + "@example.com")) })
+        #expect(summary(try await notifications.disposition(on: neverRefused)) == "for days")
         #expect(summary(try await notifications.disposition(on: retry)) == reason)
         await notifications.finish()
         #expect(intake.snapshot.reports.flatMap(\.mails).last?.reason == reason)
@@ -213,14 +216,13 @@ struct SettingsTests {
         #expect(mail.sender.name == "Caramelo" && mail.style.wording.language == "en")
     }
 
-    @Test("The mail limit resets every hour")
+    @Test("The mail limit counts each hour separately, in any order")
     func hours() {
-        let start = ContinuousClock.now
-        let limit = MailLimit(1, since: start)
-        func admit(_ seconds: Int) -> Bool { limit.admit("a@b", at: start + .seconds(seconds)) }
-        #expect([0, 1, 3_599, 3_600, 3_601].map(admit) == [true, false, false, true, false])
-        limit.release("a@b")
-        #expect(admit(3_602))
+        let limit = MailLimit(1, around: dawn)
+        func admit(_ minutes: Int) -> Bool { limit.admit("a@b", at: dawn.advanced(bySeconds: minutes * 60)) }
+        #expect([0, 29, 31, -29, -1_440, 89, 91].map(admit) == [true, false, true, false, true, false, true])
+        limit.release("a@b", at: dawn)
+        #expect([31, 1, 2].map(admit) == [false, true, false])
     }
 
     @Test("Only the most recent ids are remembered")

@@ -130,18 +130,31 @@ struct OutdatedMailTests {
         #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }
 
-    @Test("waits for booking-intake unless it is recent, in which case any replica checks it afterwards")
-    func outage() async throws {
-        let replica = try replica()
+    @Test("waits for booking-intake without using an attempt, and is then checked", arguments: [2, 30, 3_600])
+    func outage(age: Int) async throws {
+        intake.store(confirmed(email: nil))
+        intake.setOutage(true)
+        intake.stopClock(at: booked.occurredAt.advanced(bySeconds: age))
+        let copy = try #require(published(try await replica().disposition(on: delivery(booked))).first)
+        #expect(copy.exchange == "retry.5s" && copy.delivered.attempts == 0 && !copy.delivered.wasThrottled)
+        // A replica with a slow clock does not take the waiting mail for a fresh one.
+        intake.stopClock(at: booked.occurredAt)
+        #expect(published(try await replica().disposition(on: copy.delivered)).map(\.exchange) == ["retry.5s"])
+        intake.setOutage(false)
+        #expect(published(try await replica().disposition(on: copy.delivered)).isEmpty)
+        #expect(try mails().isEmpty)
+    }
+
+    @Test("is sent during an outage if it is fresh, and any replica checks it afterwards")
+    func freshInOutage() async throws {
         intake.store(booked.seatLost)
-        intake.setOutage(for: .seconds(1_000))
-        #expect(summary(try await replica.disposition(on: delivery(booked))) == "for days")
-        intake.stopClock(at: booked.occurredAt.advanced(bySeconds: 30))
-        let check = try #require(published(try await replica.disposition(on: delivery(booked))).first).delivered
-        #expect(summary(try await self.replica().disposition(on: check)) == "for days")
-        intake.setOutage(for: nil)
-        let followUp = try #require(published(try await self.replica().disposition(on: check)).first)
-        _ = try await self.replica().disposition(on: followUp.delivered)
+        intake.setOutage(true)
+        intake.stopClock(at: booked.occurredAt)
+        let check = try #require(published(try await replica().disposition(on: delivery(booked))).first).delivered
+        #expect(summary(try await replica().disposition(on: check)) == "for days")
+        intake.setOutage(false)
+        let followUp = try #require(published(try await replica().disposition(on: check)).first)
+        _ = try await replica().disposition(on: followUp.delivered)
         #expect(try states() == ["confirmada", "vuelo cancelado"])
     }
 
@@ -150,9 +163,9 @@ struct OutdatedMailTests {
         let replica = try replica()
         intake.store(booked.seatLost)
         _ = try await replica.disposition(on: delivery(booked.seatLost))
-        intake.setOutage(for: .seconds(1))
+        intake.setOutage(true)
         let retry = try await self.replica().disposition(on: delivery(JSON.encode(booked), isRedelivered: true))
-        intake.setOutage(for: nil)
+        intake.setOutage(false)
         _ = try await replica.disposition(on: try #require(published(retry).first).delivered)
         #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }

@@ -13,10 +13,11 @@ final class SimulatedReplica {
 
     /// Records an attempt that ends at once.
     @discardableResult
-    func attempt(_ address: String, _ result: SMTPResult, at second: Int, waited: Int = 0)
+    func attempt(_ address: String, _ result: SMTPResult, at second: Int, waited: Int = 0, earlierReply: String? = nil)
         -> MailAttempts.Attempt
     {
-        let attempt = MailAttempts.Attempt(to: address, waited: .seconds(waited), now: time(second))
+        let attempt = MailAttempts.Attempt(
+            to: address, waited: .seconds(waited), earlierReply: earlierReply, now: time(second))
         attempts.begin(attempt)
         attempts.end(attempt, with: .success(result), now: time(second))
         return attempt

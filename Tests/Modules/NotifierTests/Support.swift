@@ -133,6 +133,12 @@ func published(_ disposition: Disposition) -> [OutgoingMessage] {
     if case .done(let messages, _) = disposition { messages } else { [] }
 }
 
+/// The next delivery of a message that a disposition retries for days; nil for any other disposition.
+func retry(of delivery: Delivery, after disposition: Disposition) -> Delivery? {
+    guard case .retryForDays(let error) = disposition else { return nil }
+    return delivery.retried(error, on: RetrySchedule(fast: false), by: "notifier", forDays: true).delivered
+}
+
 extension OutgoingMessage {
     /// The message as the broker delivers it from its queue.
     var delivered: Delivery {

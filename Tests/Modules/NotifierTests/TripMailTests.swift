@@ -86,9 +86,9 @@ struct TripMailTests {
             intake.store(outcome)
             return outcome
         }
-        intake.setOutage(for: .zero)
+        intake.setOutage(true)
         try await deliver(tripMail(outcomes))
-        intake.setOutage(for: nil)
+        intake.setOutage(false)
         try await deliver(tripMail(outcomes, isRedelivered: true))
         #expect(try mails().count == 2 && Set(mails().map(\.messageID)).count == 1)
     }
@@ -107,13 +107,32 @@ struct TripMailTests {
         #expect(try names() == [["Eva"]])
     }
 
+    @Test("stays one mail while it waits for booking-intake")
+    func outage() async throws {
+        intake.setOutage(true)
+        let copies = try await deliver(tripMail(family))
+        try #require(try copies.count == 1 && mails().isEmpty)
+        intake.setOutage(false)
+        try await deliver(copies[0].delivered)
+        #expect(try names() == [["Ana", "Luis", "Eva"]])
+    }
+
     @Test(
-        "is split into its events if the first member has another address, or booking-intake stays unavailable",
-        arguments: [true, false])
-    func split(hasMoved: Bool) async throws {
+        "wishes a good trip only while one of its flights is ahead",
+        arguments: [(-1, true), (1, true), (100_000, false)])
+    func departed(hours: Int, isAhead: Bool) async throws {
+        intake.stopClock(at: evening.advanced(bySeconds: hours * 3_600))
+        try await deliver(tripMail(family))
+        let ending = isAhead ? "¡Buen viaje!" : "La hora de salida ya pasó."
+        #expect(
+            try mails().map { $0.parts[0].text.contains("Sus 3 reservas están confirmadas. \(ending)\n") } == [true])
+    }
+
+    @Test("is split into its events if the first member has another address")
+    func split() async throws {
         var moved = family[0]
         moved.email = "other@example.com"
-        if hasMoved { intake.store(moved) } else { intake.setOutage(for: .seconds(31)) }
+        intake.store(moved)
         let events = try await deliver(tripMail(family))
         #expect(events.map(\.message.body) == family.map { JSON.encode($0) })
         #expect(try mails().isEmpty && events.allSatisfy { $0.routingKey == QueueName.notifications })

@@ -14,11 +14,8 @@ extension MailTests {
         defer { server.stop() }
         let settings = environment(server).merging(["MAIL_CONNECTIONS": "1"]) { $1 }
         try await TestSystem.with(["notifier"], environment: settings) { system in
-            var raw = try RawChannel(system.amqpURL)
             let addresses = (0..<40).map { pattern.replacing("#", with: "\($0)") } + ["eva@example.com"]
-            for (number, address) in addresses.enumerated() {
-                try raw.publish(outcome("r\(number)", to: address), to: "", key: "notifier.settled")
-            }
+            try causeMails(to: addresses, system)
             try await eventually("the other mail") { try server.report().mails.map(\.to) == ["eva@example.com"] }
         }
     }
@@ -29,11 +26,8 @@ extension MailTests {
         defer { server.stop() }
         try await TestSystem.with(["notifier"], environment: environment(server)) { system in
             try system.start("notifier")
-            var raw = try RawChannel(system.amqpURL)
             let addresses = (0..<60).map { "p\($0)@example.com" }
-            for (number, address) in addresses.enumerated() {
-                try raw.publish(outcome("r\(number)", to: address), to: "", key: "notifier.settled")
-            }
+            try causeMails(to: addresses, system)
             try await eventually("all mails") { try server.report().mails.count >= addresses.count }
             #expect(try server.report().mails.map(\.to).sorted() == addresses.sorted())
             #expect(!system.replicas(of: "notifier").contains { $0.logged.contains("message failed") })

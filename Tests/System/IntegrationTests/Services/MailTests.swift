@@ -14,11 +14,19 @@ struct MailTests {
         ["SMTP_URL": "smtp://127.0.0.1:\(server.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]
     }
 
-    func outcome(_ requestID: String, to email: String) -> [UInt8] {
-        var outcome = BookingOutcome(status: .rejected, requestID: requestID, bookingNumber: 7, occurredAt: .now)
-        outcome.reason = .unknownDestination
-        outcome.email = email
-        return JSON.encode(outcome)
+    /// Sends requests that are rejected, each of which causes one mail, and waits for their outcomes.
+    @discardableResult
+    func causeMails(to addresses: [String], _ system: TestSystem) throws -> [[UInt8]] {
+        var raw = try RawChannel(system.amqpURL)
+        try raw.listen("outcomes", to: "booking_notifications")
+        for address in addresses {
+            var request = SampleRequest()
+            (request.destination, request.email) = ("Atlantis", address)
+            try raw.publish(request.body, key: "booking.request")
+        }
+        // The requests are queued before booking-intake starts, so their outcomes are bundled.
+        try system.start("booking-intake")
+        return try raw.take(addresses.count).map(\.message.body)
     }
 
     @Test("that a server accepts slowly delay neither other mails nor shutdown")
@@ -26,13 +34,7 @@ struct MailTests {
         let server = try MailServer(#"{"slow": 10}"#)
         defer { server.stop() }
         try await TestSystem.with(["notifier"], environment: environment(server)) { system in
-            let bodies = ["slow", "a", "b", "c", "d", "e", "f"].map { outcome($0, to: "\($0)@example.com") }
-            let parts = bodies.map {
-                Bundle.Part(messageID: nil, correlationID: nil, traceparent: nil, tracestate: nil, body: $0)
-            }
-            var raw = try RawChannel(system.amqpURL)
-            try raw.publish(
-                try #require(Bundle.encode(parts).first), to: "event_bundles", key: "bundled.booking.rejected")
+            try causeMails(to: ["slow", "a", "b", "c", "d", "e", "f"].map { "\($0)@example.com" }, system)
             try await eventually("all mails but the slow one arrive") { try server.report().mails.count == 6 }
             let first = system.replicas(of: "notifier")[0]
             first.signal(SIGTERM)
@@ -51,12 +53,10 @@ struct MailTests {
         let server = try MailServer()
         defer { server.stop() }
         try await TestSystem.with(["notifier"], environment: environment(server)) { system in
-            var raw = try RawChannel(system.amqpURL)
-            let part = Bundle.Part(
-                messageID: nil, correlationID: nil, traceparent: nil, tracestate: nil,
-                body: outcome("a", to: "a@example.com"))
+            let body = try causeMails(to: ["a@example.com"], system)[0]
+            let part = Bundle.Part(messageID: nil, correlationID: nil, traceparent: nil, tracestate: nil, body: body)
             let event = try #require(Bundle.encode([part]).first)
-            try raw.publish(event, to: "event_bundles", key: "bundled.booking.rejected")
+            var raw = try RawChannel(system.amqpURL)
             try await eventually("the mail arrives") { try server.report().mails.count == 1 }
             try raw.publish(event, to: "event_bundles", key: "bundled.booking.rejected")
             let notifier = system.replicas(of: "notifier")[0]
@@ -85,6 +85,33 @@ struct MailTests {
                 try notifier.logged.ranges(of: "has been erased").count + server.report().mails.count >= 4
             }
             #expect(try server.report().mails.map(\.to) == ["luis@example.com", "luis@example.com"])
+        }
+    }
+
+    @Test("wait for booking-intake, and are then sent unless their address was erased")
+    func outage() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        try await TestSystem.with(["dead-letter"], environment: environment(server)) { system in
+            var retries = try RawChannel(system.amqpURL)
+            try retries.listen("watch", to: "retry.3s")
+            let outcome = try JSON.decode(
+                BookingOutcome.self, from: causeMails(to: ["ana@example.com", "luis@example.com"], system)[1])
+            #expect(try await system.ask("customer.forget", #"{"email": "ana@example.com"}"#).bookings == 1)
+            let intake = system.replicas(of: "booking-intake")[0]
+            intake.signal(SIGTERM)
+            await intake.end()
+            try await eventually("the events are not fresh") {
+                Timestamp.now > outcome.occurredAt.advanced(bySeconds: 2)
+            }
+            let notifier = try system.start("notifier")
+            _ = try retries.take(2)
+            #expect(try server.report().mails.isEmpty)
+            try system.start("booking-intake")
+            try await eventually("both mails are handled") {
+                try notifier.logged.contains("has been erased") && !server.report().mails.isEmpty
+            }
+            #expect(try server.report().mails.map(\.to) == ["luis@example.com"])
         }
     }
 
@@ -143,17 +170,23 @@ struct MailTests {
     func deferredMail() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        try await TestSystem.with(["notifier"], environment: environment(server)) { system in
+        try await TestSystem.with(["pricing"], environment: environment(server)) { system in
+            let body = try causeMails(to: ["later@example.com"], system)[0]
+            // Only the copies with earlier attempts reach notifier.
+            var drain = try RawChannel(system.amqpURL)
+            try drain.consume("notifier.settled")
+            _ = try drain.take(1)
+            drain.close()
+            let notifier = try system.start("notifier")
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("watch", to: "retry.1min")
             for attempts in [5, 600] {
                 try raw.publish(
-                    outcome("r", to: "later@example.com"), to: "", key: "notifier.settled",
+                    body, to: "", key: "notifier.settled",
                     headers: ["caramelo-attempts": .int(Int64(attempts))])
             }
             let messages = try raw.take(2).map(\.message)
             #expect(messages.compactMap { $0.headers["caramelo-attempts"]?.int }.sorted() == [6, 601])
-            let notifier = system.replicas(of: "notifier")[0]
             let metrics = try await notifier.get("metrics").body
             #expect(metrics.contains(#"caramelo_put_off_messages_total{queue="notifier.settled"} 2"#))
             #expect(!metrics.contains("caramelo_retried_messages_total{"))
