@@ -37,7 +37,11 @@ struct BackgroundIndex: Sendable {
     static let rebookings = BackgroundIndex(
         title: "index of rebookings", name: "changes_of_cancelled_flights", table: "booking_changes",
         columns: "((\(.formerFlight)), booking_number) WHERE reason = 'flight_cancelled'")
-    static let all = [flights, addresses, sales, refunds, numericIDs, numericGroupIDs, rebookings]
+    /// Finds the bookings that have left a flight for any reason. Until it is built, an import reads all changes.
+    static let moves = BackgroundIndex(
+        title: "index of moves", name: "changes_of_flights", table: "booking_changes",
+        columns: "((\(.formerFlight))) WHERE \(.formerFlight) IS NOT NULL")
+    static let all = [flights, addresses, sales, refunds, numericIDs, numericGroupIDs, rebookings, moves]
 
     /// Creates the index during the migration of a new database. A concurrent build would deadlock if several replicas
     /// start together.

@@ -67,6 +67,12 @@ package struct AlikeAnswer: Codable, Sendable, Equatable {
         package let ticket: Ticket
         /// The ticket as it was requested; nil unless it has been changed since.
         package var original: Ticket?
+        /// Of all values that the booking and its replacements have had, those that are closest to the row's ticket.
+        /// Nil if they are the present values.
+        package var closest: Ticket?
+        /// The phone number and the language. Each is empty if the booking has none, and nil if it is unknown.
+        package var phone: String?
+        package var language: String?
         package var currency: String?
         package var reason: BookingOutcome.Reason?
         package var problems: [Problem]?
@@ -83,7 +89,7 @@ package struct AlikeAnswer: Codable, Sendable, Equatable {
         package var isActive: Bool { status == .pending || status == .confirmed }
 
         private enum CodingKeys: String, CodingKey {
-            case number, status, ticket, original, currency, reason, problems
+            case number, status, ticket, original, closest, phone, language, currency, reason, problems
             case requestID = "request_id"
             case storedAt = "stored_at"
         }
@@ -98,6 +104,13 @@ package struct AlikeAnswer: Codable, Sendable, Equatable {
         /// The bookings that the row's ticket resembles, without rejected requests, closest first. Nil if they were not
         /// searched, because an active booking in ``named`` equals the ticket.
         package var similar: [Booking]?
+        /// The bookings that the ticket resembled before they were changed or moved, and those that its passenger has
+        /// under its address on a flight that overlaps in time. Searched together with ``similar``.
+        package var related: [Booking]?
+        /// For each of these bookings that has been exchanged, its latest replacement, by the exchanged booking's id.
+        package var replacements: [String: Booking]?
+        /// The times of the ticket's flight. Set together with ``similar``, if the flight exists.
+        package var leg: TripLeg?
 
         package init() {}
     }

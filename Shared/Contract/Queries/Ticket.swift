@@ -89,6 +89,37 @@ package struct Ticket: Codable, Sendable, Equatable {
             && destination?.normalForm == stored.destination?.normalForm
     }
 
+    /// Whether a stored booking may be for the same passenger and journey.
+    package func resembles(_ stored: Ticket) -> Bool { hasSameJourney(as: stored) && mayHavePassenger(of: stored) }
+
+    /// Selects, for each field, the value of a booking's versions that is closest to this ticket. A list may have
+    /// adopted some changes of a booking, and not others.
+    /// - Parameter former: the booking's earlier versions. Their values are selected only if they are closer.
+    package func closest(to present: Ticket, orAnyOf former: [Ticket]) -> Ticket {
+        func distance(_ other: Ticket) -> Int { differences(from: other).count + (mayHavePassenger(of: other) ? 0 : 1) }
+        var closest = present
+        func select<Value: Equatable>(_ field: WritableKeyPath<Ticket, Value>) {
+            for version in former where version[keyPath: field] != closest[keyPath: field] {
+                var trial = closest
+                trial[keyPath: field] = version[keyPath: field]
+                if distance(trial) < distance(closest) { closest = trial }
+            }
+        }
+        select(\.age)
+        select(\.email)
+        select(\.name)
+        select(\.destination)
+        select(\.flight)
+        select(\.pet)
+        select(\.promotion)
+        return closest
+    }
+
+    package func mayHavePassenger(of other: Ticket) -> Bool {
+        guard let passenger, let other = other.passenger else { return false }
+        return passenger.mayBe(other)
+    }
+
     private func hasSamePeriod(as stored: Ticket) -> Bool {
         guard let sale else { return stored.sale?.isRecord != true }
         guard let other = stored.sale else { return false }

@@ -1,5 +1,5 @@
 /// One flight of a trip.
-package struct TripLeg: Hashable, Sendable {
+package struct TripLeg: Codable, Hashable, Sendable {
     package let flightID: String
     package let departsAt: Timestamp
     package let arrivesAt: Timestamp?
@@ -16,6 +16,11 @@ package struct TripLeg: Hashable, Sendable {
 
     package func endsBefore(_ next: TripLeg) -> Bool { (arrivesAt ?? departsAt) < next.departsAt }
 
+    /// Whether two different flights overlap in time, so that nobody can take both.
+    package func overlaps(_ other: TripLeg) -> Bool {
+        !endsBefore(other) && !other.endsBefore(self) && flightID != other.flightID
+    }
+
     /// A passenger's seat on a leg. `sold` is the departure time with which the leg was first sold, and determines the
     /// leg's position in the trip. `isMoved` is true if the passenger has just been moved to this flight.
     package typealias Seat = (passenger: String?, leg: TripLeg, sold: Timestamp, isMoved: Bool)
@@ -31,5 +36,11 @@ package struct TripLeg: Hashable, Sendable {
                     && earlier.leg.flightID != later.leg.flightID && !earlier.leg.endsBefore(later.leg)
             }.map { (earlier.leg, $0.leg) }
         }
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case flightID = "flight_id"
+        case departsAt = "departs_at"
+        case arrivesAt = "arrives_at"
     }
 }

@@ -16,6 +16,7 @@ struct AlikeRows {
     private static let columns: PostgresStatement = """
         number, request_id, status, publisher, passenger_name, passenger_age, email, destination, flight_id, has_pet,
         has_promotion, base_fare, discount, tax, pet_tax, total_price, is_record, confirmed_as, moved_from, reason, problems,
+        phone, language, replaced_by, num_nonnulls(confirmed_as, moved_from, replaced_by) > 0 AS has_versions,
         \(milliseconds: "accepted_at") AS accepted_ms, \(milliseconds: "settled_at") AS settled_ms,
         \(.currency) AS currency
         """
@@ -24,55 +25,128 @@ struct AlikeRows {
     let scope: Scope
 
     /// - Returns: the visible bookings by their ids, and the ids of the other bookings.
-    func bookings(withIDs ids: [String]) async throws -> (visible: [String: AlikeAnswer.Booking], foreign: Set<String>)
-    {
-        if ids.isEmpty { return ([:], []) }
-        var visible: [String: AlikeAnswer.Booking] = [:]
+    func bookings(withIDs ids: [String]) async throws -> (visible: [String: BookingVersions], foreign: Set<String>) {
+        var visible: [PostgresRow] = []
         var foreign: Set<String> = []
-        for row in try await database.run("SELECT \(Self.columns) FROM bookings WHERE request_id = ANY(\(ids)::text[])")
-        {
+        for row in try await rows(withIDs: ids) {
             if try scope.publisher == nil || scope.publisher == row.optionalString("publisher") {
-                visible[try row.string("request_id")] = try AlikeAnswer.Booking(row)
+                visible.append(row)
             } else {
                 foreign.insert(try row.string("request_id"))
             }
         }
-        return (visible, foreign)
+        let bookings = try await versions(of: visible)
+        return (Dictionary(uniqueKeysWithValues: bookings.map { ($0.booking.requestID, $0) }), foreign)
     }
 
-    /// Passes each booking that may resemble one of the tickets to `use`, once.
-    func forEachCandidate(of tickets: [Ticket], _ use: (PostgresRow) throws -> Void) async throws {
+    /// Reads the replacements and the changes of bookings. Bookings that have neither cost no statement.
+    func versions(of bookings: [PostgresRow]) async throws -> [BookingVersions] {
+        var known: [String: PostgresRow] = [:]
+        var added = try bookings.filter { try $0.hasVersions }
+        while !added.isEmpty {
+            for row in added { known[try row.string("request_id")] = row }
+            let ids = try added.compactMap { try $0.optionalString("replaced_by") }
+            added = try await rows(withIDs: ids.filter { known[$0] == nil })
+        }
+        let changes = try await changes(of: known.values.map { try $0.int("number") })
+        return try bookings.map { row in
+            var replacements: [AlikeAnswer.Booking] = []
+            var latest = row
+            while let id = try latest.optionalString("replaced_by"), let next = known[id] {
+                replacements.append(try AlikeAnswer.Booking(next))
+                latest = next
+            }
+            return BookingVersions(try AlikeAnswer.Booking(row), replacements: replacements, changes: changes)
+        }
+    }
+
+    func flights(of tickets: [Ticket]) async throws -> AlikeFlights {
+        let seats = tickets.filter { $0.flight != nil }
+        if seats.isEmpty { return AlikeFlights() }
+        let requestedIDs = PostgresBinding(.texts(Array(Set(seats.map(\.flight)))))
+        let rows = try await database.run(
+            """
+            WITH booked AS (
+                SELECT DISTINCT flight_id FROM bookings
+                WHERE \(Self.hasAddress(of: seats)) AND \(isInScope) AND status IN ('pending', 'confirmed'))
+            SELECT flight_id, \(milliseconds: "departs_at") AS departs_ms, \(milliseconds: "arrives_at") AS arrives_ms,
+                flight_id = ANY(\(requestedIDs)::text[]) AS is_requested,
+                (flight_id IN (TABLE booked)) IS TRUE AS is_booked
+            FROM flights WHERE flight_id = ANY(\(requestedIDs)::text[] || ARRAY(TABLE booked))
+            """)
+        func legs(where column: StaticString) throws -> [TripLeg] {
+            try rows.filter { try $0.bool(column) }.map { row in
+                TripLeg(
+                    flightID: try row.string("flight_id"), departsAt: try row.time("departs_ms"),
+                    arrivesAt: try row.optionalTime("arrives_ms"))
+            }
+        }
+        return AlikeFlights(ofRows: try legs(where: "is_requested"), booked: try legs(where: "is_booked"))
+    }
+
+    /// Passes each booking that may concern one of the tickets to `use`, once.
+    func forEachPage(
+        ofCandidatesFor tickets: [Ticket], on flights: AlikeFlights, _ use: (PostgresRows) async throws -> Void
+    ) async throws {
         let seats = tickets.filter { $0.flight != nil }
         let others = tickets.filter { $0.flight == nil }
         if tickets.isEmpty { return }
-        let onFlight: PostgresStatement = seats.isEmpty ? "false" : Self.isOnFlight(of: seats)
+        let onFlight: PostgresStatement = seats.isEmpty ? "false" : Self.isOnFlight(of: seats, or: flights.overlapping)
         let ofAddress: PostgresStatement = others.isEmpty ? "false" : Self.hasAddress(of: others)
         var after: Int? = 0
         while let last = after {
-            // `+ 0` keeps PostgreSQL from scanning the primary key for its order.
+            // `+ 0` keeps PostgreSQL from scanning the primary key for its order, or for a range of numbers.
             let rows = try await database.run(
                 """
                 SELECT \(Self.columns) FROM bookings
-                WHERE (\(onFlight) OR \(ofAddress))
-                    AND number > \(last) AND number <= \(scope.lastBooking ?? .max)::bigint
-                    AND status <> 'rejected' AND passenger_name IS NOT NULL AND email IS NOT NULL
-                    AND (publisher = \(scope.publisher) OR \(scope.publisher)::text IS NULL)
+                WHERE (\(onFlight) OR \(ofAddress)) AND number + 0 > \(last) AND \(isInScope)
+                    AND (status <> 'rejected' OR replaced_by IS NOT NULL)
+                    AND passenger_name IS NOT NULL AND email IS NOT NULL
                 ORDER BY number + 0 LIMIT \(constant: Self.pageSize)
                 """)
-            try rows.forEach(use)
+            try await use(rows)
             after = rows.count < Self.pageSize ? nil : try rows.last?.int("number")
         }
     }
 
-    /// Selects the passengers of the tickets' flights who have about the age, or the address, of one of the tickets.
-    private static func isOnFlight(of tickets: [Ticket]) -> PostgresStatement {
-        let flights = PostgresBinding(.texts(tickets.map(\.flight)))
+    private func rows(withIDs ids: [String]) async throws -> [PostgresRow] {
+        if ids.isEmpty { return [] }
+        let rows = try await database.run("SELECT \(Self.columns) FROM bookings WHERE request_id = ANY(\(ids)::text[])")
+        return Array(rows)
+    }
+
+    private func changes(of numbers: [Int]) async throws -> [Int: [ChangeDetails]] {
+        if numbers.isEmpty { return [:] }
+        var changes: [Int: [ChangeDetails]] = [:]
+        let rows = try await database.run(
+            "SELECT booking_number, details FROM booking_changes WHERE booking_number = ANY(\(numbers)::bigint[])")
+        for row in rows {
+            guard let json = try row.optionalString("details"), let change = ChangeDetails(json: json) else { continue }
+            changes[try row.int("booking_number"), default: []].append(change)
+        }
+        return changes
+    }
+
+    private var isInScope: PostgresStatement {
+        """
+        number <= \(scope.lastBooking ?? .max)::bigint
+            AND (publisher = \(scope.publisher) OR \(scope.publisher)::text IS NULL)
+        """
+    }
+
+    /// Selects the passengers of the tickets' flights who have about the age, or the address, of one of the tickets,
+    /// those of the overlapping flights who have such an address, and those who have left the tickets' flights.
+    private static func isOnFlight(of tickets: [Ticket], or overlapping: Set<String>) -> PostgresStatement {
+        let flights = Set(tickets.compactMap(\.flight))
+        let (own, all): ([String], [String]) = (Array(flights), Array(flights.union(overlapping)))
         return """
-            flight_id = ANY(\(flights)::text[]) AND (
+            flight_id = ANY(\(all)::text[]) AND (
                 (flight_id, passenger_age::bigint) IN (
                     SELECT flight, age + years FROM generate_series(-1, 1) AS years,
-                        unnest(\(flights)::text[], \(tickets.map { $0.age ?? 0 })::bigint[]) AS t(flight, age))
+                        unnest(\(tickets.map(\.flight))::text[], \(tickets.map { $0.age ?? 0 })::bigint[]) AS t(flight, age))
                 OR lower(email) IN (SELECT lower(unnest(\(tickets.map(\.email))::text[]))))
+            OR number = ANY(ARRAY(
+                SELECT booking_number FROM booking_changes WHERE \(.formerFlight) = ANY(\(own)::text[])))
             """
     }
 
@@ -88,49 +162,5 @@ struct AlikeRows {
             \(hasAddress) AND settled_at BETWEEN \(time: first.advanced(bySeconds: -Ticket.saleToleranceSeconds))
                 AND \(time: last.advanced(bySeconds: Ticket.saleToleranceSeconds))
             """
-    }
-}
-
-extension PostgresRow {
-    /// The passenger in a row from ``AlikeRows/forEachCandidate(of:_:)``.
-    var person: Person {
-        get throws(PostgresError) {
-            Person(name: try string("passenger_name"), age: try int("passenger_age"), email: try string("email"))
-        }
-    }
-}
-
-extension AlikeAnswer.Booking {
-    /// - Parameter row: a row from ``AlikeRows``.
-    init(_ row: PostgresRow) throws(PostgresError) {
-        var ticket = Ticket()
-        ticket.name = try row.optionalString("passenger_name")
-        ticket.age = try row.optionalInt("passenger_age")
-        ticket.email = try row.optionalString("email")
-        ticket.destination = try row.optionalString("destination")
-        ticket.flight = try row.optionalString("flight_id")
-        ticket.pet = try row.optionalBool("has_pet")
-        ticket.promotion = try row.optionalBool("has_promotion")
-        if try row.optionalInt("total_price") != nil {
-            let price = Price(
-                baseFare: try row.int("base_fare"), discount: try row.int("discount"), tax: try row.int("tax"),
-                petTax: try row.int("pet_tax"))
-            ticket.sale = Ticket.Sale(at: try row.time("settled_ms"), price: price, isRecord: try row.bool("is_record"))
-        }
-        self.init(
-            requestID: try row.string("request_id"), number: try row.int("number"),
-            status: BookingLine.Status(rawValue: try row.string("status")) ?? .pending,
-            storedAt: try row.time("accepted_ms"), ticket: ticket)
-        var requested = ticket
-        if let details = try row.details("confirmed_as") {
-            (requested.name, requested.email, requested.flight) = (
-                details.passengerName, details.email, details.flightID
-            )
-        }
-        requested.flight = try row.details("moved_from")?.flightID ?? requested.flight
-        if requested != ticket { original = requested }
-        if ticket.sale != nil { currency = try row.string("currency") }
-        reason = try row.optionalString("reason").map(BookingOutcome.Reason.init(rawValue:))
-        problems = try row.optionalString("problems").flatMap(StoredProblems.read)
     }
 }

@@ -44,19 +44,24 @@ struct AlikeSearch: Sendable {
         let (visible, foreign) = try await stored.bookings(withIDs: rows.flatMap(\.ids))
         var results = rows.map { row in
             var result = AlikeAnswer.Result()
-            result.named = row.ids.compactMap { visible[$0] }
+            let named = result.list(row.ids.compactMap { visible[$0] }, for: row.ticket)
+            result.named = named
             result.foreign = row.ids.filter(foreign.contains)
             return result
         }
         let open = rows.indices.filter { index in
             !results[index].named.contains { $0.isActive && rows[index].ticket.differences(from: $0.ticket).isEmpty }
         }
-        var similar = SimilarBookings(to: open.map { rows[$0] })
-        try await stored.forEachCandidate(of: open.map { rows[$0].ticket }) { row in
-            let positions = similar.rows(near: try row.person, onFlight: try row.optionalString("flight_id"))
-            if !positions.isEmpty { similar.add(try AlikeAnswer.Booking(row), to: positions) }
+        let tickets = open.map { rows[$0].ticket }
+        let flights = try await stored.flights(of: tickets)
+        var similar = SimilarBookings(to: open.map { rows[$0] }, on: flights)
+        try await stored.forEachPage(ofCandidatesFor: tickets, on: flights) { page in
+            let near = try page.filter { row in
+                try row.hasVersions || similar.hasRow(near: row.person, onFlight: row.optionalString("flight_id"))
+            }
+            for versions in try await stored.versions(of: near) { similar.add(versions) }
         }
-        for (position, index) in open.enumerated() { results[index].similar = similar[position] }
+        for (position, index) in open.enumerated() { similar.complete(&results[index], ofRow: position) }
         return results
     }
 }
