@@ -1,6 +1,7 @@
 """An office that imports passenger lists."""
 
 import csv
+import itertools
 import json
 import os
 import secrets
@@ -9,13 +10,15 @@ from harness import output_of, psql, run
 
 SEED = int(os.environ.get("CARAMELO_TEST_SEED", "1"))
 ANA = {"passenger_name": "Ana Gómez", "passenger_age": 9, "email": "a@example.com"}
+MONTHS = (f"{2041 + number // 12}-{number % 12 + 1:02}" for number in itertools.count())
 
 
 class Office:
-    """The tag keeps the destinations and flights of a test apart from those of other tests."""
+    """The tag and the month keep the destinations and flights of a test apart from those of other tests."""
 
     def __init__(self, installation):
         self.installation, self.tag = installation, str(secrets.randbelow(10**9))
+        self.month, self.days = next(MONTHS), itertools.count(1)
 
     def command(self, *arguments):
         return output_of("bookings", *arguments, "--timeout", "300", env=self.installation.env)
@@ -24,9 +27,10 @@ class Office:
         self.command("destination", "set", f"{name} {self.tag}", "--base-fare", "200000", "--tax", "0", "--pet-tax", "0",
                      "--yes")
 
-    def flight(self, name, destination="Cali", seats=500):
+    def flight(self, name, destination="Cali", seats=500, day=None):
+        """Without a day, each flight has its own."""
         self.command("flight", "schedule", f"{name}-{self.tag}", "--destination", f"{destination} {self.tag}",
-                     "--departs", "2040-12-01T10:00:00Z", "--seats", str(seats), "--yes")
+                     "--departs", f"{self.month}-{day or next(self.days):02}T10:00:00Z", "--seats", str(seats), "--yes")
         return f"{name}-{self.tag}"
 
     def row(self, destination, **values):
@@ -57,6 +61,9 @@ class Office:
         query = f"""SELECT coalesce(json_agg(b ORDER BY request_id COLLATE "C"), '[]') FROM bookings b
                     WHERE status <> 'rejected' AND destination LIKE '%{self.tag}%'"""
         return json.loads(psql(self.installation.env["DATABASE_URL"], query))
+
+    def seats(self):
+        return [booking for booking in self.bookings() if booking["status"] != "cancelled"]
 
     def booked(self):
         return [booking["request_id"] for booking in self.bookings()]

@@ -66,6 +66,59 @@ def test_moved_booking_is_neither_confirmed_nor_booked_again(office, options):
     assert len(office.booked()) == 1
 
 
+@pytest.mark.parametrize("command", [["change", "--flight"], ["trip", "exchange", "--to"]], ids=" ".join)
+def test_row_follows_its_booking_to_other_flights(office, command):
+    flights = [office.flight(name) for name in "ABC"]
+    [row] = people(office, flights[0], ("Ana Gil", 30), status="paid")
+    office.imports([row])
+    for flight in flights[1:]:
+        [booking] = office.seats()
+        office.command(*command, flight, booking["request_id"], "--yes")
+    [booking] = office.seats()
+    edits = [({}, "changed"), ({"flight_id": flights[1]}, "changed"), ({"passenger_name": "Anna Gil"}, "double"),
+             ({"email": "b@example.com"}, "double"), ({"status": "cancelled"}, "left_out"),
+             ({"status": "cancelled", "passenger_name": "Anna Gil"}, "left_out")]
+    for edit, status in edits:
+        [result] = office.imports([row | edit], "--batch", "again" if edit else "", status=1)
+        assert (result["status"], result["booking_number"]) == (status, booking["number"]) and flights[2] in result["problem"]
+    assert office.statuses([row | {"flight_id": flights[2]}]) == ["confirmed"]
+    assert office.seats() == [booking]
+
+
+def test_flight_at_the_same_time_is_booked_only_with_doubles(office):
+    flights = [office.flight(name, day=9) for name in "AB"]
+    rows = [office.row("Cali", flight_id=flight) for flight in flights]
+    assert "line 2, whose flight overlaps" in office.imports(rows, status=1)[1]["problem"]
+    assert f"'{flights[0]}' at the same time" in office.imports(rows[1:], status=1)[0]["problem"]
+    office.imports([rows[1] | {"email": "namesake@example.com", "passenger_name": "Anna Gómez"}])
+    office.imports(rows[1:], "--doubles")
+    assert office.statuses(rows) == ["confirmed"] * 2
+    assert len(office.booked()) == 3
+
+
+def test_corrected_or_added_contact_details_are_named(office):
+    row = office.row("Cali", flight_id=office.flight("A"), phone="300 555 0111")
+    office.imports([row])
+    office.imports([row | {"phone": "300-5550111"}])
+    [result] = office.imports([row | {"phone": "300 555 0122", "language": "en"}], status=1)
+    assert result["status"] == "changed" and "differs in phone number and language" in result["problem"]
+
+
+@pytest.mark.parametrize("options", [("--columns", "group_id="), ("--groups",)], ids=["singly", "in groups"])
+def test_seat_that_is_taken_during_the_import_makes_a_double(office, options):
+    flight = office.flight("A")
+    rows = (people(office, flight, ("Ana Gil", 30), ("Leo Gil", 7), group_id=f"a{office.tag}")
+            + people(office, flight, ("GIL/ANA", 30), ("Eva Paz", 50), group_id=f"b{office.tag}"))
+    report = office.installation.folder / f"{office.tag}.csv"
+    results = office.imports(rows, *options, "--report", report, status=1)
+    assert sorted(result["status"] for result in results[::2]) == ["confirmed", "double"]
+    assert ",double," in report.read_text(encoding="utf-8")
+    assert office.statuses(rows, *options, status=1)[::2] == [result["status"] for result in results[::2]]
+    for _ in range(2):
+        assert office.statuses(rows, *options, "--doubles") == ["confirmed"] * 4
+    assert len(office.booked()) == 4
+
+
 def test_cancelled_booking_is_booked_again_only_as_advised(office):
     rows = people(office, office.flight("A"), ("Ana Gil", 30), ("Leo Gil", 7), Localizador=f"K{office.tag}")
     office.command("cancel", office.imports(rows, *BY_NUMBER)[0]["request_id"], "--yes")

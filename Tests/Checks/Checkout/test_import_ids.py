@@ -65,7 +65,7 @@ def test_retyped_list_is_booked_once(office, options):
     places = ["Medellín", "São Tomé", "Łódź"]
     flight = f"Ñ {office.tag}"
     office.register(places[0])
-    office.command("flight", "schedule", flight, "--destination", f"{places[0]} {office.tag}", "--departs", "2040-12-01T10:00:00Z", "--seats", "99")
+    office.command("flight", "schedule", flight, "--destination", f"{places[0]} {office.tag}", "--departs", f"{office.month}-01T10:00:00Z", "--seats", "99")
     rows = []
     for number in range(24):
         place = chance.choice(places)
@@ -168,9 +168,8 @@ def test_rejected_row_is_booked_once_after_its_correction(office):
 
 def test_flight_ids_count_exactly(office):
     office.register("Cali")
-    for flight in "f", "F":
-        office.command("flight", "schedule", flight + office.tag, "--destination", f"Cali {office.tag}", "--departs", "2040-12-01T10:00:00Z", "--seats", "9")
-        office.imports([office.row("Cali", flight_id=flight + office.tag)])
+    for name in "f", "F":
+        office.imports([office.row("Cali", flight_id=office.flight(name))])
     assert office.imports([office.row("Cali", flight_id=f"F {office.tag}")], status=1)[0]["reason"] == "unknown_flight"
     assert len(office.booked()) == 2
 

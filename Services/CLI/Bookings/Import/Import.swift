@@ -15,7 +15,7 @@ struct Import: AsyncParsableCommand {
         discussion: """
             The command reads CSV, Excel workbooks (.xlsx) and JSON as spreadsheets, databases and programs save them, \
             with any usual separator. There may be a title above the table, and empty rows and columns. Text is UTF-8, \
-            unless it has a byte order mark: a plain CSV file from Excel needs --encoding windows-1252.
+            unless it has a byte order mark: a plain CSV file from Excel needs --encoding, such as windows-1252.
 
             On a terminal, the command shows how it interprets the file, asks about anything ambiguous, and sends the \
             rows after you confirm; --yes skips these steps. If an unmapped column could change what is booked, such \
@@ -32,8 +32,9 @@ struct Import: AsyncParsableCommand {
             resume an interrupted import, run it again.
 
             Each row is compared with the passengers of its flight or, without a flight, with the sales to its \
-            destination and address. A row that equals a booking is not sent again. A row that may be the same \
-            passenger as a booking or another row is listed and not sent; --doubles books such rows as well. --batch \
+            destination and address. A row that has a booking is not sent again, even if the booking has been \
+            moved, corrected or exchanged. A row that may be the same passenger as a booking or another row, also on \
+            a flight that overlaps in time, is listed and not booked; --doubles books such rows as well. --batch \
             books a list without flights anew, for example each week.
 
             A rejected row stays rejected. When you have removed the cause, for example by registering a destination, \

@@ -37,7 +37,8 @@ struct CheckedRows {
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
         if isAtEnd {
             guard !Task.isCancelled, let group = groups?.takeGroup() else { return nil }
-            return selected(group.items(deciding: decided))
+            let party = group.items { decided($0) }
+            return selected(party)
         }
         let records = try await reader.next()
         // A cancelled read may end within a row, or within a group.
@@ -45,7 +46,8 @@ struct CheckedRows {
         guard let records else {
             isAtEnd = true
             groups?.finish()
-            return deferred.flatMap { selected([decided($0)]) }
+            let items = deferred
+            return items.flatMap { selected(single: $0) }
         }
         if let client {
             try await rows.lookup.fetchDepartures(
@@ -58,13 +60,20 @@ struct CheckedRows {
             if item.isProvisional, deferred.count < Self.maxDeferred {
                 deferred.append(item)
             } else {
-                items += selected([decided(item)])
+                items += selected(single: item)
             }
         }
         return items
     }
 
-    private func decided(_ item: ImportItem) -> ImportItem { matcher?.decided(item) ?? item }
+    private mutating func decided(_ item: ImportItem) -> ImportItem {
+        matcher?.decided(item, retriesRejected: retriesRejected) ?? item
+    }
+
+    private mutating func selected(single item: ImportItem) -> [ImportItem] {
+        let item = decided(item)
+        return selected([item])
+    }
 
     /// Decides which rows of a party are sent. A party is a group, or a single row.
     ///
@@ -72,7 +81,7 @@ struct CheckedRows {
     /// other party.
     private func selected(_ party: [ImportItem]) -> [ImportItem] {
         let rows = party.compactMap { if case .row(let row) = $0 { row } else { nil } }
-        if rows.contains(where: { ($0.rejection != nil) == retriesRejected }) { return party }
+        if rows.contains(where: { $0.isSent(retryingRejected: retriesRejected) }) { return party }
         return party.map { item in
             guard case .row(let row) = item else { return item }
             return row.rejection.map { .stored(row, $0) } ?? .unrequested(row)

@@ -38,6 +38,9 @@ struct ImportRow: Sendable {
     /// Whether the row needs a seat that its passenger may have only once, whatever the ids and batches.
     var isExclusive: Bool { request.flightID != nil && !allowsDuplicates }
 
+    /// Whether a row without a booking is sent on its own account: `--rejected` sends exactly the rejected rows.
+    func isSent(retryingRejected: Bool) -> Bool { (rejection != nil) == retryingRejected }
+
     func isInGroup(of other: ImportRow) -> Bool {
         groupID != nil && groupID == other.groupID && location.sheet == other.location.sheet
     }
@@ -56,12 +59,16 @@ indirect enum ImportItem: Sendable {
     /// The row was not validated, because its ``ImportRecord/disposition`` already excludes it.
     case excluded(ImportRecord)
 
-    /// The row's request is stored, or another request has its `request_id`.
+    /// The row's request is stored, or a rejected request has its `request_id`.
     case stored(ImportRow, StoredRequest)
+    /// The row's `request_id` belongs to a booking with other values, or to an erased booking.
+    case reused(ImportRow, StoredRequest)
     /// The row's id belongs to a booking that the login may not see.
     case foreign(ImportRow)
     /// The row's passenger may have one of these bookings.
     case similar(ImportRow, [StoredRequest])
+    /// Another line is sent for the same passenger and address, and their flights overlap in time.
+    case overlapping(ImportRow, otherLine: Int)
     /// The row is left out, but its passenger has one of these bookings.
     case leftOut(ImportRecord, [StoredRequest])
     /// `--rejected` does not send the row, because it was never requested.

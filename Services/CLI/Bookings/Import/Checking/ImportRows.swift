@@ -76,6 +76,7 @@ struct ImportRows {
             var row = ImportRow(location: record.location, request: request, identity: identity)
             if hasID { row.fileID = hasNumbers ? .number(id) : .exact(id) }
             row.allowsDuplicates = rules.allowsDuplicates || values[.passengerName] == rules.defaults[.passengerName]
+            if row.isExclusive { row.request.unlessSeated = true }
             row.addContact(from: values)
             return .row(row)
         } catch {

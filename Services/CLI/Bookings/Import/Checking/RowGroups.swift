@@ -84,8 +84,8 @@ struct RowGroup {
         case .stored(let row, let booking)
         where booking.isActive && row.identity.ticket.differences(from: booking.ticket).isEmpty:
             nil
-        case .duplicate, .similar: "\(location.shown) may be a duplicate: remove it, or add --doubles"
-        case .problem, .excluded, .stored, .foreign: "\(location.shown) has a problem"
+        case .duplicate, .similar, .overlapping: "\(location.shown) may be a duplicate: remove it, or add --doubles"
+        case .problem, .excluded, .stored, .reused, .foreign: "\(location.shown) has a problem"
         }
     }
 
@@ -108,6 +108,8 @@ extension ImportItem {
         case .row(let row): .row(named(row))
         case .duplicate(let row, let line): .duplicate(named(row), firstLine: line)
         case .stored(let row, let booking): .stored(named(row), booking)
+        case .reused(let row, let booking): .reused(named(row), booking)
+        case .overlapping(let row, let line): .overlapping(named(row), otherLine: line)
         case .foreign(let row): .foreign(named(row))
         case .similar(let row, let bookings): .similar(named(row), bookings)
         case .repeated, .problem, .excluded, .leftOut, .unrequested: self

@@ -19,6 +19,7 @@ struct RowMatcher {
     private let timeout: Duration
     private let lastBooking: Int
     private var claimed = BookingSet()
+    private var seats = ListedSeats()
 
     /// - Parameter awaitsQueues: whether to wait until the requests that are already published have been stored.
     /// - Throws: status 2 if that takes longer than the timeout.
@@ -68,13 +69,13 @@ struct RowMatcher {
             if case .excluded(let record) = item, record.isWithdrawn { item = read(record) }
             switch item {
             case .row(let row), .duplicate(let row, _):
-                let comparison = RowComparison(row, lookup)
-                return OpenRow(index: index, comparison: comparison, ids: comparison.ids)
+                return OpenRow(index: index, comparison: RowComparison(row, lookup), ids: RequestIDs.first(of: row))
             default: return nil
             }
         }
         while !open.isEmpty {
             let results = try await results(for: open)
+            for leg in results.compactMap(\.leg) { seats.add(leg) }
             open = zip(open, results).compactMap { row, result in
                 var row = row
                 row.comparison.add(result, for: row.ids)
@@ -85,8 +86,18 @@ struct RowMatcher {
         }
     }
 
+    /// Returns the final result of a row. Call it once for each row.
+    /// - Parameter retriesRejected: the value of `--rejected`.
+    mutating func decided(_ item: ImportItem, retriesRejected: Bool) -> ImportItem {
+        let item = withoutClaimed(item)
+        guard case .row(let row) = item, row.isExclusive, row.isSent(retryingRejected: retriesRejected),
+            let line = seats.take(row)
+        else { return item }
+        return .overlapping(row, otherLine: line)
+    }
+
     /// Removes the bookings that belong to other rows from a provisional result.
-    func decided(_ item: ImportItem) -> ImportItem {
+    private func withoutClaimed(_ item: ImportItem) -> ImportItem {
         switch item {
         case .similar(let row, let bookings):
             let passenger = row.identity.ticket.passenger
@@ -105,14 +116,14 @@ struct RowMatcher {
     /// - Returns: the ids for a further lookup; nil if the comparison is complete.
     private mutating func apply(_ comparison: RowComparison, to item: inout ImportItem) -> [String]? {
         if case .excluded(let record) = item {
-            item = decided(.leftOut(record, comparison.activeBookings))
+            item = withoutClaimed(.leftOut(record, comparison.activeBookings))
             return nil
         }
         let firstLine: Int? = if case .duplicate(_, let line) = item { line } else { nil }
         switch comparison.verdict(duplicating: firstLine, claimed) {
         case .incomplete(let ids): return ids
         case .item(let result):
-            if case .stored(let row, let booking) = result, row.wasRequested(as: booking) { claimed.insert(booking) }
+            if case .stored(_, let booking) = result { claimed.insert(booking) }
             item = result
             return nil
         }
@@ -137,12 +148,5 @@ extension ImportItem {
         case .similar, .leftOut: true
         default: false
         }
-    }
-}
-
-extension ImportRow {
-    /// Whether a stored request has the row's values, or had them before it was changed.
-    func wasRequested(as stored: StoredRequest) -> Bool {
-        [stored.ticket, stored.original].contains { $0.map(identity.ticket.differences)?.isEmpty == true }
     }
 }

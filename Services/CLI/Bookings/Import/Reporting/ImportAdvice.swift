@@ -5,7 +5,7 @@ enum ImportAdvice {
     static let again = "import the same file again to see the outcome"
     static let duplicate =
         "if this is the same passenger, correct the row or the booking (bookings change); otherwise import with --doubles"
-    static let changed = "update the row, or change the booking back (bookings change)"
+    static let changed = "update the row, or change the booking (bookings change)"
     static let cancelled = "to book the passenger again, use bookings request, or a new --batch for a row without an id"
     static let stillBooked = "to release the booking, use bookings cancel"
     static let correct = "correct the problem named in the column reason"

@@ -87,10 +87,9 @@ struct ImportReport: Sendable {
         add(row, ImportReportFile.duplicate, reason, advice: ImportAdvice.duplicate, booking: booking)
     }
 
-    /// Reports a row whose booking has been changed in these fields.
+    /// Reports a row that differs from its booking in these fields.
     mutating func addChanged(_ row: ImportRow, _ booking: StoredRequest, in fields: [String]) {
-        let flight = fields.contains("flight") ? booking.ticket.flight.map { ", and is on flight \($0.shown)" } : nil
-        let reason = "\(booking.shown) now differs in \(fields.inWords)\(flight ?? "")"
+        let reason = "\(booking.shown) now \(booking.sentence(differingIn: fields))"
         changed.add(row.location, reason)
         add(row, "changed", reason, advice: ImportAdvice.changed, booking: booking)
     }
@@ -98,7 +97,8 @@ struct ImportReport: Sendable {
     /// Reports a row that is left out, although its passenger has a booking.
     mutating func addStillBooked(_ record: ImportRecord, _ booking: StoredRequest) {
         let state = booking.ticket.flight == nil ? "is still \(booking.status.rawValue)" : "still has its seat"
-        let reason = "\(record.disposition.reportEntry?.reason ?? ""), but \(booking.shown) \(state)"
+        let flight = booking.ticket.flight.map { " on flight \($0.shown)" } ?? ""
+        let reason = "\(record.disposition.reportEntry?.reason ?? ""), but \(booking.shown) \(state)\(flight)"
         stillBooked.add(record.location, reason)
         var printed = Row(record.location, booking.requestID, ImportReportFile.leftOut, problem: reason)
         printed.bookingNumber = booking.number
@@ -123,16 +123,19 @@ struct ImportReport: Sendable {
     }
 
     /// Reports a row whose id is already used by a different request.
-    /// - Parameter isRejected: whether that request was rejected.
-    mutating func addReused(_ row: ImportRow, isRejected: Bool) {
+    /// - Parameter other: that request; nil if the login may not see it.
+    mutating func addReused(_ row: ImportRow, by other: StoredRequest?) {
+        let isRejected = other?.status == .rejected
         let advice =
             isRejected ? "the other request was rejected: --rejected requests this row" : ImportAdvice.anotherID
+        var request = other?.isErased == true ? "a request whose name has been erased" : "another request"
+        if let other, case let fields = row.differences(from: other), !fields.isEmpty {
+            request += ", which \(other.sentence(differingIn: fields))"
+        }
         refusals.add(
-            row.location,
-            "request_id \(row.request.requestID) was used for another request: nothing was booked; \(advice)"
-        )
+            row.location, "request_id \(row.request.requestID) was used for \(request): nothing was booked; \(advice)")
         add(
-            row, "refused", "request_id belongs to another request",
+            row, "refused", "request_id belongs to \(request)",
             advice: isRejected ? ImportAdvice.correct : ImportAdvice.anotherID, isRejected: isRejected)
     }
 
@@ -191,13 +194,21 @@ struct ImportReport: Sendable {
 
     func show(to output: Output) {
         problems.show("Not sent:", to: output)
-        duplicates.show("Not sent, because they may be duplicates:", to: output)
-        changed.show("Not sent, because their bookings have been changed:", to: output)
+        duplicates.show("Not booked, because they may be duplicates:", to: output)
+        changed.show("Not sent, because they differ from their bookings:", to: output)
         stillBooked.show("Left out, but still booked:", to: output)
         skipped.show("Not requested again:", to: output)
         refusals.show("Refused:", to: output)
         unanswered.show("No outcome yet:", to: output)
         ignoredValues.show("Unusable values, which are ignored:", to: output)
         newborns.show("Passengers aged 0, which may mean that the age is unknown:", to: output)
+    }
+}
+
+extension StoredRequest {
+    /// Names the fields in which the booking differs from a row, and its flight if that is one of them.
+    func sentence(differingIn fields: [String]) -> String {
+        let flight = fields.contains("flight") ? ticket.flight.map { ", and is on flight \($0.shown)" } : nil
+        return "differs in \(fields.inWords)\(flight ?? "")"
     }
 }

@@ -19,21 +19,16 @@ struct ImportResults: Sendable {
             report.add(row, "repeated", "the same as line \(firstLine)")
         case .duplicate(let row, let firstLine):
             holdBack(row, row.isExclusive ? "the same passenger as line \(firstLine)" : "equal to line \(firstLine)")
-        case .similar(let row, let bookings):
-            let booking = bookings[0]
-            let fields = row.identity.ticket.differences(from: booking.ticket)
-            let difference =
-                fields.isEmpty
-                ? "has another request_id or spelling of the destination" : "differs in \(fields.inWords)"
-            let status = booking.isActive ? "" : "the cancelled "
-            holdBack(row, "like \(status)\(booking.shown), which \(difference)", booking)
+        case .overlapping(let row, let line):
+            holdBack(row, "like the passenger in line \(line), whose flight overlaps in time")
+        case .similar(let row, let bookings): holdBack(row, Self.resemblance(of: row, to: bookings[0]), bookings[0])
+        case .reused(let row, let booking): addReused(row, by: booking)
         case .foreign(let row):
             guard case .exact = row.fileID else {
                 holdBack(row, "equal to a request of another publisher")
                 break
             }
-            tally.reused += 1
-            report.addReused(row, isRejected: false)
+            addReused(row, by: nil)
         case .unrequested(let row): skip(row, .unknown)
         case .problem(let record, let problem):
             tally.problems += 1
@@ -50,11 +45,11 @@ struct ImportResults: Sendable {
     /// Records a row whose request has been decided.
     /// - Parameter bookedAt: the time of the request, if an earlier run has sent it.
     mutating func add(_ row: ImportRow, _ booking: StoredRequest, bookedAt: Timestamp?) {
-        guard row.wasRequested(as: booking) else {
-            tally.reused += 1
-            return report.addReused(row, isRejected: booking.status == .rejected)
+        guard row.wasRequested(as: booking) else { return addReused(row, by: booking) }
+        if booking.reason == .alreadySeated {
+            return holdBack(row, "like a passenger who has just been given a seat on the flight")
         }
-        let changes = row.identity.ticket.differences(from: booking.ticket)
+        let changes = row.differences(from: booking)
         if booking.isActive, !changes.isEmpty {
             tally.changed += 1
             return report.addChanged(row, booking, in: changes)
@@ -97,7 +92,7 @@ struct ImportResults: Sendable {
     private mutating func take(_ row: ImportRow, _ booking: StoredRequest) -> ImportRow? {
         var row = row
         row.request.requestID = booking.requestID
-        let isEqual = row.identity.ticket.differences(from: booking.ticket).isEmpty
+        let isEqual = row.differences(from: booking).isEmpty
         if isEqual, retriesRejected {
             skip(row, booking.status == .pending ? .pending : booking.status == .cancelled ? .cancelled : .booked)
         } else if isEqual, booking.status == .pending {
@@ -107,6 +102,21 @@ struct ImportResults: Sendable {
             add(row, booking, bookedAt: booking.storedAt)
         }
         return nil
+    }
+
+    /// - Parameter booking: nil if the login may not see it.
+    private mutating func addReused(_ row: ImportRow, by booking: StoredRequest?) {
+        tally.reused += 1
+        report.addReused(row, by: booking)
+    }
+
+    private static func resemblance(of row: ImportRow, to booking: StoredRequest) -> String {
+        let like = "like \(booking.isActive ? "" : "the cancelled ")\(booking.shown), which "
+        if booking.isErased { return like + "has this booking number, but whose name has been erased" }
+        let fields = row.differences(from: booking)
+        if fields.isEmpty { return like + "has another request_id or spelling of the destination" }
+        let isOverlapping = row.isExclusive && !booking.versions.contains(where: row.identity.ticket.hasSameJourney)
+        return like + booking.sentence(differingIn: fields) + (isOverlapping ? " at the same time" : "")
     }
 
     private mutating func holdBack(_ row: ImportRow, _ reason: String, _ booking: StoredRequest? = nil) {

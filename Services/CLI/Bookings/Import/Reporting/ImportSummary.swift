@@ -36,14 +36,14 @@ struct ImportSummary {
             line("✘", .red, count, "rejected: \(BookingOutcome.Reason(rawValue: reason).sentence); \(advice)")
         }
         line("✘", .yellow, tally.cancelled, "booked earlier, but since cancelled; \(ImportAdvice.cancelled)")
-        line("✘", .yellow, tally.changed, "booked earlier, but since changed; \(ImportAdvice.changed)")
+        line("✘", .yellow, tally.changed, "booked earlier, but now different; \(ImportAdvice.changed)")
         line("✘", .yellow, tally.stillBooked, "left out, but still booked; \(ImportAdvice.stillBooked)")
         line("✘", .red, tally.reused, "refused: another request has used their request_id")
         line("✘", .red, tally.problems, "not sent: they have problems; correct them and import the file again")
         line("·", .dim, tally.repeated, "not sent: each repeats an earlier line, including its id")
         line(
             "?", .yellow, tally.duplicates,
-            "not sent: the passengers may be booked already; if they are other people, --doubles books them")
+            "not booked: the passengers may have a booking; if they are other people, --doubles books them")
         line("?", .yellow, tally.unanswered, "without an outcome yet: import the same file again to see the outcomes")
         for reason in ImportTally.Skipped.allCases {
             line("·", .dim, tally.skipped[reason] ?? 0, "not requested again: \(reason.sentence)")

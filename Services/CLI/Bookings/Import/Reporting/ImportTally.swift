@@ -36,7 +36,7 @@ struct ImportTally: Sendable {
     var cancelled = 0
     /// Rows whose id belongs to another request.
     var reused = 0
-    /// Rows whose booking has been changed since, and no longer matches them.
+    /// Rows whose booking has been changed since, or has another phone number or language.
     var changed = 0
     /// Rows that are left out, although their passenger has a booking.
     var stillBooked = 0
