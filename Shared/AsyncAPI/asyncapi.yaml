@@ -53,6 +53,9 @@ info:
     begin with `x_`, `$`, `@` or `_` are free for your own use. In replies and events, ignore the fields that you do not
     know.
 
+    **Unset values.** A time before 1971 in a command is `invalid_request`. The nil UUID counts as no `message_id`.
+    Without a `message_id`, a CloudEvent's `source` and `id` identify its duplicates.
+
     **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
     gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
     Buffers, AMQP 1.0 string and binary values, and kombu's typed values. The query body `[]` is treated as `{}`.
@@ -85,6 +88,7 @@ info:
     | `too_many_holds` | The publisher would hold more seats than its terms or `HOLD_MAX_SEATS` allow. Ask the airline. | `seats.hold` |
     | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
     | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
+    | `flight_changed` | The flight does not have the values in `replaces`. Get it with `query.flight`, and decide again. | `flight.schedule` |
     | `tariff_changed` | The stored tariff is not the revision in `replaces`. Get it with `query.tariff`, and edit it again. | `tariff.set`, `query.tariff_preview` |
     | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group or exchange. | `booking.request`, `booking.group`, `booking.record`, `seats.hold`, `trip.exchange` |
     | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.exchange` |
@@ -198,6 +202,7 @@ channels:
   deadLetterGroupOpened: {$ref: channels.yaml#/deadLetterGroupOpened}
   quoteFared: {$ref: channels.yaml#/quoteFared}
   customerForgotten: {$ref: channels.yaml#/customerForgotten}
+  erasureCompleted: {$ref: channels.yaml#/erasureCompleted}
   mailRequested: {$ref: channels.yaml#/mailRequested}
   mailReported: {$ref: channels.yaml#/mailReported}
   eventRefused: {$ref: channels.yaml#/eventRefused}
@@ -463,8 +468,8 @@ operations:
       The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
       is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
       duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
-      is answered even if it has unknown fields.
+      `expected_total`, `hold_id`, `unless_seated`, `phone` or `language`; the values of the first request
+      apply. A duplicate is answered even if it has unknown fields.
 
       A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
       `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
@@ -477,6 +482,7 @@ operations:
       | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
       | `expired` | arrived after its `expires_at` |
       | `unknown_destination` | names a destination that is not registered |
+      | `already_seated` | has `unless_seated`, and a passenger of this name and age is on the flight |
       | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
       | `unknown_flight` | names a flight that is not scheduled |
       | `flight_cancelled` | names a flight that was cancelled |
@@ -503,8 +509,8 @@ operations:
       The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
       is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
       duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
-      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply. A duplicate
-      is answered even if it has unknown fields.
+      `expected_total`, `hold_id`, `unless_seated`, `phone` or `language`; the values of the first request
+      apply. A duplicate is answered even if it has unknown fields.
 
       A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
       `invalid_request`. A different request with a known id is refused with `request_id_reused`, and has no
@@ -517,6 +523,7 @@ operations:
       | `invalid_request` | has an invalid or unknown field, or lacks a required one; see `problems` |
       | `expired` | arrived after its `expires_at` |
       | `unknown_destination` | names a destination that is not registered |
+      | `already_seated` | has `unless_seated`, and a passenger of this name and age is on the flight |
       | `hold_used` | names a hold that a passenger of this name, age and address has used on the flight |
       | `unknown_flight` | names a flight that is not scheduled |
       | `flight_cancelled` | names a flight that was cancelled |
@@ -786,6 +793,7 @@ operations:
       - `seats_taken`: the destination or the origin would be replaced or removed while seats are taken or
         held. The letter case and accents of the origin can be corrected.
       - `flight_cancelled`: the flight was cancelled.
+      - `flight_changed`: the flight's values are not those in `replaces`.
       - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
         or the reverse. `"force": true` overrides this check.
     messages:
@@ -818,9 +826,10 @@ operations:
     description: |-
       A single transaction moves the flight's bookings, in order of booking number, to the first flight in
       `move_to` that has seats for them and keeps their trip in order, or else to the first that has seats.
-      Nobody is moved to a flight on which that passenger already has a seat. The remaining bookings are
-      cancelled, or rejected if they are still pending; `trip.exchange` can replace them later. Each flight in
-      `move_to` must have the same destination and, if both flights have an origin, the same origin.
+      Nobody is moved to a flight on which that passenger already has a seat; among namesakes, each seat
+      counts for one. The remaining bookings are cancelled, or rejected if they are still pending;
+      `trip.exchange` can replace them later. Each flight in `move_to` must have the same destination and, if
+      both flights have an origin, the same origin.
 
       A group moves together or not at all, except to join a member who is on the new flight. A child under 12
       whose own group has no adult on the flight stays with all bookings under its e-mail address, unless
@@ -850,7 +859,9 @@ operations:
       former address of a booking matches, only that address is erased.
 
       `request_ids` limits the erasure to some bookings of the address, and to those that they have replaced.
-      If one of them does not have the address, the command is refused with `not_found`.
+      If one of them does not have the address, the command is refused with `not_found`. Without `email`,
+      these bookings are erased regardless of their addresses. A passenger's other bookings in the same trip
+      are erased too if they have that passenger's former address.
 
       The dead letters that concern the erased bookings or contain the address are purged. The erasure is
       complete when the reply has arrived and these lists are empty:
@@ -858,12 +869,15 @@ operations:
       - `upcoming`: confirmed bookings whose flights have not departed. They and their dead letters stay.
         With `"force": true` they are erased, and are listed for information only.
       - `pending`: bookings without an outcome. They stay; send a new command later.
-      - `letters`: dead letters that stay, because they also concern other people.
+      - `letters`: dead letters that stay, because they may also concern other people.
+      - `related`: bookings of other trips that have an erased passenger's name and former address. If they
+        are the person's, erase them with `request_ids`.
 
       With `preview` or `dry_run`, the reply only reports what would happen. If no reply arrives, send the
       command again with the same `message_id`, because its dead letters may not have been purged.
 
-      For 30 days, a command that is sent again with its `message_id` erases no further booking.
+      For 30 days, a command that is sent again with its `message_id` erases no further booking, and purges
+      no later dead letter. A command with a new `message_id` also completes the address's earlier erasures.
     messages:
     - {$ref: '#/channels/customerForget/messages/customerForget'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -1520,8 +1534,8 @@ operations:
   sendBookingChanged:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: The passenger's details, the flight or the departure time of a confirmed booking changed.
-    description: A booking can change any number of times. A new arrival time or origin alone publishes no event.
+    summary: The passenger's details, the flight or the flight's times of a confirmed booking changed.
+    description: A booking can change any number of times. A new origin alone publishes no event.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingChanged'}
     bindings: {$ref: common.yaml#/operationBindings/event}

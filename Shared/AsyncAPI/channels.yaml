@@ -566,6 +566,13 @@ customerForgotten:
     customerForgotten: {$ref: events.yaml#/customerForgotten}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+erasureCompleted:
+  address: erasure.completed
+  description: 'From dead-letter to booking-intake: none of the person''s dead letters remains.'
+  messages:
+    erasureCompleted: {$ref: events.yaml#/erasureCompleted}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 mailRequested:
   address: mail.requested
   description: 'From booking-intake to notifier: send a booking''s mail again.'

@@ -93,7 +93,7 @@ bookingCancelled:
 bookingChanged:
   name: booking.changed
   title: Booking changed
-  summary: The passenger's details, the flight or the departure time of a confirmed booking changed.
+  summary: The passenger's details, the flight or the flight's times of a confirmed booking changed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -179,6 +179,18 @@ customerForgotten:
   bindings:
     amqp: {messageType: customer.forgotten, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+erasureCompleted:
+  name: erasure.completed
+  title: Erasure completed
+  summary: 'From dead-letter to booking-intake: none of the person''s dead letters remains.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/erasure.completed.json}
+  bindings:
+    amqp: {messageType: erasure.completed, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/internal}
   x-internal: true
 mailRequested:
   name: mail.requested

@@ -229,7 +229,7 @@ bookingIntakeSearchesQueue:
     queryPrices: {$ref: requests.yaml#/queryPrices}
 bookingIntakeMailsQueue:
   address: booking-intake.mails
-  description: The delivery results of mails.
+  description: The results of mails and erasures.
   bindings:
     amqp:
       is: queue
@@ -241,8 +241,9 @@ bookingIntakeMailsQueue:
     arguments: {x-queue-type: quorum}
     bindings:
     - exchange: bookings
-      routingKeys: [mail.reported]
+      routingKeys: [erasure.completed, mail.reported]
   messages:
+    erasureCompleted: {$ref: events.yaml#/erasureCompleted}
     mailReported: {$ref: events.yaml#/mailReported}
 bookingIntakeRefusedQueue:
   address: booking-intake.refused
