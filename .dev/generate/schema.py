@@ -46,7 +46,7 @@ def run_sql(url: str, script: str) -> str:
 def statements_in_swift() -> tuple[str, list[str]]:
     """The statements that are in no migration file: that of the table of versions, and those of BackgroundIndex."""
     source = "\n".join(path.read_text(encoding="utf-8") for path in sorted(SERVICE.rglob("*.swift")))
-    table = re.search(r'CREATE TABLE IF NOT EXISTS schema_versions [^"]+', source)
+    table = re.search(r'CREATE TABLE schema_versions [^"]+', source)
     indexes = re.findall(
         r'= BackgroundIndex\(\s*title: ".*?",\s+name: "(\w+)",(?:\s+table: "(\w+)",)?\s+columns: "(.+)"\s*\)', source)
     if not table or not indexes or len(indexes) != source.count("= BackgroundIndex("):
