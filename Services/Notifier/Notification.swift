@@ -37,6 +37,8 @@ struct Notification: Sendable {
     var skipReason: String?
     /// Set if the message only asks to check a sent mail; see ``FollowUp/unchecked``.
     var unchecked: [BookingOutcome]?
+    /// See ``FollowUp/further``.
+    var further: [BookingOutcome] = []
 
     private static let adultAge = 18
 
@@ -105,7 +107,7 @@ extension Notification {
     static func followUp(_ followUp: FollowUp) -> Self {
         Self(
             id: followUp.id, kind: .followUp, occurredAt: followUp.sentAt, booking: followUp.booking,
-            before: followUp.before, unchecked: followUp.unchecked)
+            before: followUp.before, unchecked: followUp.unchecked, further: followUp.further ?? [])
     }
 
     static func welcome(_ customer: CustomerRegistered) -> Self {

@@ -109,6 +109,11 @@ final class Notifications: Sendable {
             repeatsFailure: delivery.isReplay || delivery.isRedelivered)
         let doubtful = rules.isInDoubt ? event.events : []
         var decision = memory.withLock { rules.decide(event, &$0) }
+        var further = event.further
+        func finish(sent mail: Notification?) async -> Progress {
+            let rest = FollowUp.checking(further, sentAt: event.occurredAt)
+            return .finished(await followUps(after: mail, doubtful: doubtful) + [rest?.message].compactMap(\.self))
+        }
         while !Task.isShuttingDownGracefully {
             let start = ContinuousClock.now
             switch decision {
@@ -126,13 +131,15 @@ final class Notifications: Sendable {
             case .split(let mail): return .unfinished(.done(delivery.split(mail)))
             case .covered(let mail):
                 if !mail.members.isEmpty, event.kind != .followUp { reports.add(mail, reason: nil) }
+                further.removeAll(where: mail.isAbout)
                 decision = .skip("another mail already has the current state")
             case .skip(let reason):
                 log(event.events, mail: "left out: " + reason)
-                return await finish(sent: nil, doubtful: doubtful)
+                return await finish(sent: nil)
             case .send(let mail):
                 if let later = try await send(mail, for: event, delivery, mailer) { return .unfinished(later) }
-                return await finish(sent: mail, doubtful: doubtful)
+                further.removeAll(where: mail.isAbout)
+                return await finish(sent: mail)
             }
         }
         return .unfinished(.requeue)
@@ -157,19 +164,18 @@ final class Notifications: Sendable {
 
     /// Checks everything that the passenger may have been told about this message.
     /// - Parameter doubtful: the events whose mail an earlier attempt may have sent.
-    private func finish(sent mail: Notification?, doubtful: [Notification]) async -> Progress {
+    private func followUps(after mail: Notification?, doubtful: [Notification]) async -> [OutgoingMessage] {
         let sentAt = intake.now
-        let replaced = Set((mail?.parts ?? []).map(\.booking.requestID))
-        let told = doubtful.filter { !replaced.contains($0.booking.requestID) } + [mail].compactMap(\.self)
+        let told = doubtful.filter { mail?.isAbout($0.booking) != true } + [mail].compactMap(\.self)
         // Rejections and cancellations are final, so they need no check.
         let shown = told.filter { $0.kind != .welcome }.flatMap(\.bookings).filter { $0.status == .confirmed }
         // The report comes last, because no replica repeats the work for a trip's mail that is reported as sent.
         let report: @Sendable () -> Void = { if let mail { self.reports.add(mail, reason: nil) } }
         if let followUp = FollowUp.after(showing: shown, at: sentAt, current: await lookUp(shown)) {
-            return .finished([followUp.message.then(report)])
+            return [followUp.message.then(report)]
         }
         report()
-        return .finished([])
+        return []
     }
 
     private func repeatCheck(of shown: [BookingOutcome], sentAt: Timestamp) async -> Disposition {

@@ -21,29 +21,42 @@ struct FollowUp: Codable, Sendable, Equatable {
     var before = BookingChanged.Before()
     /// The bookings as the mail has shown them, if they have not been checked yet.
     var unchecked: [BookingOutcome]?
+    /// The other outdated bookings, as the mail has shown them. A correction is about the latest transaction of
+    /// ``booking``, so those that it does not include are checked again afterwards.
+    var further: [BookingOutcome]?
 
     private enum CodingKeys: String, CodingKey {
-        case id, booking, before, unchecked
+        case id, booking, before, unchecked, further
         case sentAt = "sent_at"
     }
 
     /// Compares the bookings in a sent mail with their current states.
-    /// - Returns: nil if nothing remains to be done. Only the first outdated booking is corrected, because that mail
-    ///   shows the whole trip.
+    /// - Returns: nil if nothing remains to be done.
     static func after(showing shown: [BookingOutcome], at sentAt: Timestamp, current: [Lookup]) -> FollowUp? {
+        var outdated: [(old: BookingOutcome, new: Notification)] = []
         for (old, lookup) in zip(shown, current) {
-            let id = "\(old.requestID).follow-up.\(sentAt.milliseconds)"
-            if case .unavailable = lookup { return FollowUp(sentAt: sentAt, id: id, booking: old, unchecked: shown) }
+            if case .unavailable = lookup { return checking(shown, sentAt: sentAt) }
             guard case .found(let booking) = lookup, booking.email?.lowercased() == old.email?.lowercased() else {
                 continue
             }
             var sent = Notification.outcome(old)
             // If the booking was moved before its confirmation, the sent mail has already said so.
             sent.before = BookingChanged.Before()
-            guard let new = sent.checked(against: booking, at: sentAt), new.isUpdated else { continue }
-            return FollowUp(sentAt: sentAt, id: id, booking: new.booking, before: new.before)
+            if let new = sent.checked(against: booking, at: sentAt), new.isUpdated { outdated.append((old, new)) }
         }
-        return nil
+        guard let first = outdated.first?.new else { return nil }
+        return FollowUp(
+            sentAt: sentAt, id: id(of: first.booking, sentAt), booking: first.booking, before: first.before,
+            further: outdated.count > 1 ? outdated.dropFirst().map(\.old) : nil)
+    }
+
+    /// The later check of the bookings in a sent mail; nil if there are none.
+    static func checking(_ shown: [BookingOutcome], sentAt: Timestamp) -> FollowUp? {
+        shown.first.map { FollowUp(sentAt: sentAt, id: id(of: $0, sentAt), booking: $0, unchecked: shown) }
+    }
+
+    private static func id(of booking: BookingOutcome, _ sentAt: Timestamp) -> String {
+        "\(booking.requestID).follow-up.\(sentAt.milliseconds)"
     }
 
     var message: OutgoingMessage {

@@ -35,6 +35,8 @@ extension Notification {
     /// A notification for each booking that the mail is about.
     var parts: [Notification] { members.isEmpty ? [self] : members }
 
+    func isAbout(_ booking: BookingOutcome) -> Bool { parts.contains { $0.booking.requestID == booking.requestID } }
+
     /// All bookings that the mail shows.
     var bookings: [BookingOutcome] { parts.map(\.booking) + others.upcoming }
 

@@ -189,6 +189,23 @@ struct TripMailTests {
         #expect(try followUps(in: messages).map(\.booking.requestID) == ["trip.1"])
     }
 
+    @Test("is followed up for each transaction that has changed a member while it was sent")
+    func severalTransactions() async throws {
+        let moved = family[0].on("BACK", hours: 98)
+        var messages = try await notifications(server, intake: intake).handle(delivery(family[0]), on: server) {
+            intake.store(moved)
+            intake.store(family[1].seatLost)
+        }
+        intake.setChanges([family[0].change(to: moved, .flightRescheduled)])
+        var corrected: [String] = []
+        while let message = messages.popLast() {
+            let followUp = try followUps(in: [message])[0]
+            if followUp.unchecked == nil { corrected.append(followUp.booking.requestID) }
+            messages += try await deliver(message.delivered)
+        }
+        #expect(corrected == ["trip.0", "trip.1"])
+    }
+
     @Test("warns the others if the first member's cancellation has overlapped the change")
     func overlap() async throws {
         var mail = TripMail()
