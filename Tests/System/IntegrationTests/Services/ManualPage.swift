@@ -54,7 +54,7 @@ struct OperatorShell {
             pg() { "${@:1:$#-1}" -d "$DATABASE_URL"; }
             check_client() { :; }
             stop_intake() { :; }
-            start_intake() { :; }
+            start_intake() { booking-intake --adopt-database; }
 
             """
         let done = try await run("/bin/bash", ["-c", preamble + commands], environment: variables)
