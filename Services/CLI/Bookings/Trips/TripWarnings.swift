@@ -121,8 +121,8 @@ extension Broker {
                 case .failed(let reply): return [.notFound, .invalidRequest].contains(reply.code) ? .unknown : .failed
                 }
             } catch {
-                // A login that may not see the trip may not change it either, and the error names the login it needs.
-                if case .refused = error { throw error }
+                // The error names the login that is needed.
+                if case .refused = error { ConfirmationPrompt.warn([error.description]) }
                 return .failed
             }
         }

@@ -129,8 +129,9 @@ struct TripCommandTests {
                 #"{"exchange": "bookings", "write": "^(booking\\..*|query\\.(booking|flight))$", "read": ".*"}"#
             try await system.broker("PUT", "topic-permissions/\(system.name)/guest", permissions)
             try await system.command("trip show family", status: 69)
-            let done = try await system.onTerminal("cancel b2", typing: "n\n")
-            #expect(done.contains("is cancelled") && !done.contains("Warning"), "\(done)")
+            let stopped = try await system.command("cancel b2", status: 1)
+            #expect(stopped.contains("needs the login") && stopped.contains("could not be looked up"), "\(stopped)")
+            #expect(try await system.command("cancel b2 --yes").contains("is cancelled"))
         }
     }
 
