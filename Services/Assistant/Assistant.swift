@@ -39,7 +39,7 @@ struct Assistant: AsyncParsableCommand {
             return ServicePlan(
                 [
                     Subscription(
-                        QueueName.questions, handlers: [Handler(\.queryAsk, answerer.answer)], batchLimit: 1,
+                        QueueName.assistantQuestions, handlers: [Handler(\.queryAsk, answerer.answer)], batchLimit: 1,
                         workers: Self.maxConcurrentQuestions + 2,
                         prefetch: Self.maxConcurrentQuestions + 2, thread: .executor(thread)),
                     Subscription(healthOf: .assistant, service),

@@ -74,22 +74,22 @@ struct Handlers: Sendable {
         let handlers = all
         let prices = Prices(outbox: outbox, settings: sale, counters: counters)
         let others = [
-            QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists, QueueName.refusedEvents,
-            QueueName.holds,
+            QueueName.intakeAftersalesQueries, QueueName.intakeQueries, QueueName.intakeLists, QueueName.intakeRefused,
+            QueueName.intakeHolds,
         ]
         return [
             Subscription(
-                QueueName.requests, handlers: handlers, store: inbox, logins: logins, thread: .ownPublisher,
+                QueueName.intakeRequests, handlers: handlers, store: inbox, logins: logins, thread: .ownPublisher,
                 begin: { await Insertion.warmUp(database) }),
             Subscription(
-                batches: QueueName.prices, reading: BookingPriced.init(bodyOf:), thread: .ownPublisher,
+                batches: QueueName.intakePriced, reading: BookingPriced.init(bodyOf:), thread: .ownPublisher,
                 begin: { await Confirmation.warmUp(database, sale) }, handle: prices.handle),
-            Subscription(QueueName.replays, handlers: handlers, batchLimit: 1),
+            Subscription(QueueName.intakeReplays, handlers: handlers, batchLimit: 1),
             // The batch size is 1, so that a slow search delays no other reply. Fair queuing needs a larger prefetch.
-            Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
-            Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
-            Subscription(QueueName.records, handlers: handlers, store: inbox, logins: logins),
-            Subscription(QueueName.mails, handlers: handlers, store: inbox, logins: logins),
+            Subscription(QueueName.intakeSearches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
+            Subscription(QueueName.intakeGroups, handlers: handlers, store: inbox, logins: logins),
+            Subscription(QueueName.intakeRecords, handlers: handlers, store: inbox, logins: logins),
+            Subscription(QueueName.intakeMails, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }
             + others.map { Subscription($0, handlers: handlers, logins: logins) }
     }

@@ -29,7 +29,7 @@ extension Handlers {
             BackgroundJob("waiting commands", retryDelay: InboxMonitor.longInterval, wokenBy: inbox.waiting) {
                 let delay = try await monitor.runOnce(broker)
                 let age = Duration.seconds(2 * ServiceHealth.stallSeconds)
-                broker.health.reportStall(of: QueueName.aftersales, .service, await monitor.stall, age: age)
+                broker.health.reportStall(of: QueueName.intakeAftersales, .service, await monitor.stall, age: age)
                 return .after(delay)
             },
             BackgroundJob("offers", retryDelay: OfferUpdater.interval, wokenBy: inbox.outdatedOffers) {

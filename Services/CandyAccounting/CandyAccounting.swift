@@ -30,9 +30,9 @@ struct CandyAccounting: AsyncParsableCommand {
             return ServicePlan(
                 [
                     Subscription(
-                        each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
+                        each: QueueName.candyConfirmed, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
                         thread: .publisher, handle: candies.account),
-                    Subscription(QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)]),
+                    Subscription(QueueName.candyCheckpoints, handlers: [Handler(\.figuresSettled, candies.complete)]),
                     Subscription(healthOf: .candyAccounting, service),
                 ], recheck: candies.currency.checkSetting)
         }

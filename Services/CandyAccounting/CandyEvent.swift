@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloRuntime
 
-/// A decoded message from the queue ``QueueName/candies``.
+/// A decoded message from the queue ``QueueName/candyConfirmed``.
 enum CandyEvent: Sendable {
     case outcome(BookingOutcome)
     /// The outcome for a passenger who is too old for candies. This applies to five out of six passengers, so these

@@ -64,8 +64,8 @@ struct DeadLetter: AsyncParsableCommand {
                 [
                     Subscription(QueueName.deadLetters, handle: ingester.ingest),
                     Subscription(
-                        QueueName.letterOperations, handlers: api.handlers + [erasures.handler], batchLimit: 8),
-                    Subscription(each: QueueName.letterReplays, batchLimit: 1) { delivery in
+                        QueueName.deadLetterOperations, handlers: api.handlers + [erasures.handler], batchLimit: 8),
+                    Subscription(each: QueueName.deadLetterReplays, batchLimit: 1) { delivery in
                         let isErasure = delivery.message.type == RoutingKey.customerForgotten
                         return isErasure ? try erasures.handle(durable: delivery) : try await runner.handle(delivery)
                     },

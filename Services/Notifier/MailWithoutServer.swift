@@ -39,7 +39,9 @@ extension ServicePlan {
         BackgroundJob("waiting mails", every: .seconds(5), startsAtOnce: true) {
             var total = 0
             // An empty queue without a consumer has no count, because a queue without a leader looks the same.
-            for queue in QueueName.bookingMails + [QueueName.welcomes] { total += await broker.waiting(in: queue) ?? 0 }
+            for queue in QueueName.bookingMails + [QueueName.notifierWelcomes] {
+                total += await broker.waiting(in: queue) ?? 0
+            }
             Gauge(label: "caramelo.waiting.mails").record(total)
         }
     }

@@ -49,7 +49,7 @@ extension Notifications {
     func reportProgress(to health: Health) {
         let stall = mailer?.monitor.stall()
         health.reportStall(
-            of: QueueName.notifications, .service, mailer?.monitor.isStallExcused() == true ? nil : stall)
+            of: QueueName.notifierSettled, .service, mailer?.monitor.isStallExcused() == true ? nil : stall)
         health.setUnableToWork(stall != nil)
     }
 

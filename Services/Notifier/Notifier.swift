@@ -49,7 +49,7 @@ struct Notifier: AsyncParsableCommand {
                 retrySchedule: service.retrySchedule, currency: service.settings.currency, logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
-            let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in
+            let mails = (QueueName.bookingMails + [QueueName.notifierWelcomes]).map { queue in
                 var subscription = Subscription(
                     each: queue, reading: { try Notification($0) }, batchLimit: notifications.batchLimit,
                     workers: notifications.workers,

@@ -17,9 +17,9 @@ struct Pricing: AsyncParsableCommand {
             let prices = Prices(currency: CurrencyMismatch(service))
             return ServicePlan([
                 Subscription(
-                    each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher,
+                    each: QueueName.pricingAccepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher,
                     handle: prices.price),
-                Subscription(QueueName.quotes, handlers: prices.queryHandlers),
+                Subscription(QueueName.pricingQuotes, handlers: prices.queryHandlers),
                 Subscription(healthOf: .pricing, service),
             ])
         }

@@ -16,7 +16,7 @@ struct Counting: Sendable {
     /// third.
     var events: Subscription {
         Subscription(
-            batches: QueueName.figures, reading: { try DeltaSet($0, clock) }, batchLimit: 512, workers: 1,
+            batches: QueueName.statsSettled, reading: { try DeltaSet($0, clock) }, batchLimit: 512, workers: 1,
             rest: .milliseconds(50), thread: .executor(projection.thread), handle: count)
     }
 
@@ -38,7 +38,7 @@ struct Counting: Sendable {
             Handler(\.figuresSettled, handleSettled),
             Handler(\.figuresCheckpoint) { try await reconcile($0, isFirstDelivery: false) },
         ]
-        return Subscription(QueueName.checkpoints, handlers: handlers, batchLimit: 1)
+        return Subscription(QueueName.statsCheckpoints, handlers: handlers, batchLimit: 1)
     }
 
     /// Handles `figures.settled`. Only this checkpoint, which comes directly from booking-intake, reliably names the

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// The changes that one message from ``QueueName/figures`` makes to the statistics: the delta of an event, or the
+/// The changes that one message from ``QueueName/statsSettled`` makes to the statistics: the delta of an event, or the
 /// deltas of one part of a rebuild.
 struct DeltaSet: Sendable {
     let deltas: [Delta]

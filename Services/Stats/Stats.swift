@@ -52,8 +52,8 @@ struct Stats: AsyncParsableCommand {
                 [
                     counting.events,
                     counting.checkpoints,
-                    Subscription(QueueName.reports, handlers: queries),
-                    Subscription(QueueName.forecasts, handlers: queries),
+                    Subscription(QueueName.statsQueries, handlers: queries),
+                    Subscription(QueueName.statsForecasts, handlers: queries),
                     Subscription(healthOf: .stats, service, dependency: "Redis", check: projection.check),
                 ], prepare: projection.prepare, probe: projection.probe(service.health), recheck: projection.prepare,
                 jobs: { broker in

@@ -37,8 +37,8 @@ extension HealthChecks {
     }
 
     private var recordAdvice: String {
-        let add = "`rabbitmq-streams add_replica --vhost VHOST \(QueueName.database) NODE`"
-        let delete = "`rabbitmqctl delete_queue --vhost VHOST \(QueueName.database)`"
+        let add = "`rabbitmq-streams add_replica --vhost VHOST \(QueueName.intakeDatabase) NODE`"
+        let delete = "`rabbitmqctl delete_queue --vhost VHOST \(QueueName.intakeDatabase)`"
         return localized(
             "start all RabbitMQ nodes. For a node that has joined the cluster, run \(add). If the stream stays "
                 + "unreadable, as after a power loss, check `DATABASE_URL` of all replicas, then run \(delete) and "

@@ -73,7 +73,7 @@ extension HealthReplies {
             var health = health
             health.dependencies[0] = .init(server.name, problem: nil, note: "it refused the last recipients")
             health.dependencies[0].usage = .init(isConfigured: true)
-            health.stalls?.removeAll { $0.queue == QueueName.notifications }
+            health.stalls?.removeAll { $0.queue == QueueName.notifierSettled }
             return health
         }
         return replies

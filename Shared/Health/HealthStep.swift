@@ -10,15 +10,20 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
     /// The queues whose consumers and backlog the step shows. They all belong to the same service.
     var queues: [String] {
         switch self {
-        case .requests: [QueueName.requests, QueueName.groups, QueueName.records, QueueName.holds]
-        case .pricing: [QueueName.accepted]
-        case .confirmation: [QueueName.prices]
-        case .changes: [QueueName.aftersales, QueueName.changes]
-        case .candies: [QueueName.candies]
-        case .statistics: [QueueName.figures]
-        case .mails: [QueueName.notifications, QueueName.changedBookings, QueueName.urgentMails, QueueName.welcomes]
+        case .requests:
+            [QueueName.intakeRequests, QueueName.intakeGroups, QueueName.intakeRecords, QueueName.intakeHolds]
+        case .pricing: [QueueName.pricingAccepted]
+        case .confirmation: [QueueName.intakePriced]
+        case .changes: [QueueName.intakeAftersales, QueueName.intakeChanges]
+        case .candies: [QueueName.candyConfirmed]
+        case .statistics: [QueueName.statsSettled]
+        case .mails:
+            [
+                QueueName.notifierSettled, QueueName.notifierChanged, QueueName.notifierResends,
+                QueueName.notifierWelcomes,
+            ]
         case .deadLetters: [QueueName.deadLetters]
-        case .assistant: [QueueName.questions]
+        case .assistant: [QueueName.assistantQuestions]
         }
     }
 

@@ -12,7 +12,7 @@ import CarameloRuntime
 /// A command that is still in its route's former queue is appended from there.
 final class CommandInbox: MessageStore {
     /// The queues that are consumed in order.
-    static let queues = [QueueName.changes, QueueName.aftersales]
+    static let queues = [QueueName.intakeChanges, QueueName.intakeAftersales]
     /// The inbox's name in traces and crash points.
     static let name = "inbox"
     /// An upper bound for the size of a valid command, including any envelope.

@@ -21,11 +21,11 @@ actor ForeignConsumers {
     /// - Returns: a warning while such replicas exist; otherwise `nil`.
     func check(_ broker: any StoreBroker) async throws -> String? {
         let rows = try await database.run(
-            "SELECT id FROM consumers WHERE queue = \(QueueName.requests) AND \(ConsumerRegistry.isRecent)")
+            "SELECT id FROM consumers WHERE queue = \(QueueName.intakeRequests) AND \(ConsumerRegistry.isRecent)")
         let ids = Set(try rows.map { try $0.string("id") })
         let hasSurplus = previous.map { $0.ids.intersection(ids).count > $0.counted } ?? false
         checksWithSurplus = hasSurplus ? checksWithSurplus + 1 : 0
-        previous = ids.count > 1 ? await broker.consumers(of: QueueName.requests).map { (ids, $0) } : nil
+        previous = ids.count > 1 ? await broker.consumers(of: QueueName.intakeRequests).map { (ids, $0) } : nil
         guard checksWithSurplus >= Self.minChecks else { return nil }
         return "a booking-intake with another broker or virtual host uses \(try await database.inspect().address) too"
     }

@@ -46,7 +46,7 @@ actor InboxMonitor {
         // A check that another replica has opened also needs this replica's confirmation.
         let opensChecks = inbox.takeDrainRequest() || status.awaitsRequests
         try await drain.check(opensChecks ? QueueDrain.requestQueues : status.drainingQueues, broker)
-        if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
+        if status.awaitsSchedules { try await drain.check([QueueName.intakeChanges], broker) }
         let wakeStart = ContinuousClock.now
         // `hasWaiting` ignores commands that wait for a predecessor, so a full scan checks those too.
         let checksAllCommands = isFullScan && status.commands > 0
@@ -98,7 +98,7 @@ actor InboxMonitor {
         let markSchedules: PostgresStatement = """
             UPDATE inbox SET behind = (SELECT last_value FROM inbox_number_seq) WHERE number = ANY(ARRAY(
                 SELECT number FROM inbox WHERE \(waits) AND state = 'schedules' AND behind IS NULL
-                    AND not_before < \(.drainedAt([QueueName.changes]))
+                    AND not_before < \(.drainedAt([QueueName.intakeChanges]))
                 FOR NO KEY UPDATE SKIP LOCKED))
             """
         let schedule = PostgresStatement.lastCommand(

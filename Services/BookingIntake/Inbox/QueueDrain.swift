@@ -14,7 +14,7 @@ import CarameloRuntime
 /// then times out and begins again.
 struct QueueDrain: Sendable {
     /// The queues whose messages can create a booking.
-    static let requestQueues = [QueueName.requests, QueueName.groups, QueueName.records]
+    static let requestQueues = [QueueName.intakeRequests, QueueName.intakeGroups, QueueName.intakeRecords]
 
     let database: Database
     let failoverTime: Duration

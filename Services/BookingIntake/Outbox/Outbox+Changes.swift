@@ -41,7 +41,7 @@ extension Outbox {
             let isBundled = needsMail && !event.reason.isCausedByAirline
             let message = OutgoingMessage.event(
                 event, to: Exchange.bookingNotifications, causedBy: cause, isConsumedInternally: isBundled)
-            let urgent = isUrgent ? [message.copy(toQueue: QueueName.urgentMails)] : []
+            let urgent = isUrgent ? [message.copy(toQueue: QueueName.notifierResends)] : []
             return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")] + urgent
         }
     }

@@ -29,7 +29,8 @@ struct CheckpointPublisher: Sendable {
         // The checkpoint is skipped while stats is unavailable or behind. If only candy-accounting is behind, stats
         // still checks its own statistics, and later ignores candy-accounting's outdated checkpoints.
         guard let (number, madeAt) = try await dueCheckpoint(),
-            await broker.isIdle(QueueName.checkpoints), await broker.hasRoom(in: QueueName.settled, limit: 1_000)
+            await broker.isIdle(QueueName.statsCheckpoints),
+            await broker.hasRoom(in: QueueName.candyCheckpoints, limit: 1_000)
         else { return }
         let last = try await BookingNumbers.last(in: database)
         let newest = last / SettledChunk.size
@@ -47,8 +48,8 @@ struct CheckpointPublisher: Sendable {
         // The backlog must be read after the database. An empty backlog then implies that all bookings in the checksums
         // have been counted.
         let waiting = max(
-            await broker.waiting(in: QueueName.figures) ?? .max,
-            await broker.waiting(in: QueueName.candies) ?? .max)
+            await broker.waiting(in: QueueName.statsSettled) ?? .max,
+            await broker.waiting(in: QueueName.candyConfirmed) ?? .max)
         var checkpoint = FiguresCheckpoint(
             checkpoint: number, madeAt: madeAt, lastBooking: last, eventsWaiting: waiting, chunks: chunks)
         if !gaps.isEmpty { checkpoint.gaps = gaps.suffix(Self.maxGaps) }

@@ -62,8 +62,8 @@ final class Rebuilds: Sendable {
     private func hasRoom() async -> Bool {
         guard let broker = broker.withLock({ $0 }) else { return false }
         for _ in 0..<10 {
-            if await broker.hasRoom(in: QueueName.figures, limit: Self.maxBacklog),
-                await broker.hasRoom(in: QueueName.candies, limit: Self.maxBacklog)
+            if await broker.hasRoom(in: QueueName.statsSettled, limit: Self.maxBacklog),
+                await broker.hasRoom(in: QueueName.candyConfirmed, limit: Self.maxBacklog)
             {
                 return true
             }

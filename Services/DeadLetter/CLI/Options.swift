@@ -21,7 +21,7 @@ struct ServiceOptions: ParsableArguments {
     func connected(_ work: (RemoteLetterAPI) async throws -> ExitCode) async throws {
         let hint = "dead-letter is running but does not reply; check its /readyz."
         try await broker.connected(as: "dead-letter", hint: hint) { client throws(ClientError) in
-            let queue = QueueName.letterOperations
+            let queue = QueueName.deadLetterOperations
             guard try await client.isConsumed(queue, within: .seconds(wait)) else {
                 Output.error.line("dead-letter: the queue \(queue) has no consumer: the service is not running.")
                 Output.error.line(

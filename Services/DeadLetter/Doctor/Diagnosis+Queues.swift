@@ -43,7 +43,7 @@ extension Diagnosis {
         guard !differences.isEmpty else { return }
         add(
             "queue \(queue.name)", differences.joined(separator: "; ") + ": services can't start, or lose messages",
-            fix: declared["x-queue-type"] == "stream" && queue.name != QueueName.database
+            fix: declared["x-queue-type"] == "stream" && queue.name != QueueName.intakeDatabase
                 ? "save the letters (dead-letter export --status all), then: "
                     + rabbitmqctl("delete_queue '\(queue.name)'") + ", restart dead-letter, and dead-letter import"
                 : "drain the queue or move its messages with a shovel; when it is empty: "
@@ -142,7 +142,7 @@ extension Topology {
         // The assistant is optional.
         let isOptional =
             arguments["x-queue-type"] == .text("stream") || name.hasSuffix(QueueName.quarantine(of: ""))
-            || name == QueueName.questions || name == QueueName.health(of: .assistant)
+            || name == QueueName.assistantQuestions || name == QueueName.health(of: .assistant)
         return isOptional ? .optionalConsumer : .consumer
     }
 

@@ -85,7 +85,7 @@ final class ErasureSearch: Sendable {
                     dispositions.append((delivery, disposition ?? Self.reply(Self.unavailable, to: delivery)))
                 }
             }
-            try? await broker.conclude(dispositions, from: QueueName.letterOperations)
+            try? await broker.conclude(dispositions, from: QueueName.deadLetterOperations)
         }
     }
 
@@ -109,7 +109,7 @@ final class ErasureSearch: Sendable {
         var message = OutgoingMessage.between(services: key, completion, causedBy: delivery).message
         message.headers[FailureHeader.exchange] = .text(Exchange.main)
         message.headers[FailureHeader.routingKey] = .text(key)
-        return OutgoingMessage(to: "", routingKey: QueueName.mails, message: message)
+        return OutgoingMessage(to: "", routingKey: QueueName.intakeMails, message: message)
     }
 
     private static func reply(_ body: some Encodable, to delivery: Delivery) -> Disposition {

@@ -17,7 +17,7 @@ struct ReplayStep: Sendable {
             json: Array("{}".utf8), type: "dead-letter.step", id: "\(replay).\(number)",
             time: Timestamp.now.unixSeconds)
         message.headers = headers
-        return OutgoingMessage(to: delay, routingKey: QueueName.letterReplays, message: message)
+        return OutgoingMessage(to: delay, routingKey: QueueName.deadLetterReplays, message: message)
     }
 }
 

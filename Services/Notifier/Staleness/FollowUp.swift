@@ -10,7 +10,7 @@ import CarameloRuntime
 /// after it.
 struct FollowUp: Codable, Sendable, Equatable {
     /// The routing key on the default exchange.
-    static let routingKey = QueueName.urgentMails
+    static let routingKey = QueueName.notifierResends
 
     /// When the mail was sent.
     let sentAt: Timestamp

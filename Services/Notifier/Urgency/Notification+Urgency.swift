@@ -7,7 +7,7 @@ import CarameloSMTP
 
 extension QueueName {
     /// The queues of all mails except welcome mails.
-    static let bookingMails = [urgentMails, notifications, changedBookings]
+    static let bookingMails = [notifierResends, notifierSettled, notifierChanged]
 }
 
 extension Notification {
@@ -21,17 +21,17 @@ extension Notification {
     /// booking-intake sends events that the airline causes directly to the urgent queue, but releases up to 0.4 do not.
     /// Resends must be moved out of the urgent queue, where they arrive because earlier releases declare that binding.
     var queue: String? {
-        if kind == .welcome { return QueueName.welcomes }
-        if kind == .resent { return QueueName.changedBookings }
-        return isCausedByAirline ? QueueName.urgentMails : nil
+        if kind == .welcome { return QueueName.notifierWelcomes }
+        if kind == .resent { return QueueName.notifierChanged }
+        return isCausedByAirline ? QueueName.notifierResends : nil
     }
 }
 
 extension Delivery {
     var priority: MailPriority {
         switch queue {
-        case QueueName.urgentMails: .high
-        case QueueName.welcomes: .low
+        case QueueName.notifierResends: .high
+        case QueueName.notifierWelcomes: .low
         default: .normal
         }
     }

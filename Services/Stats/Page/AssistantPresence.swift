@@ -8,7 +8,7 @@ final class AssistantPresence: Sendable {
 
     func isRunning(asking client: BookingClient) async -> Bool {
         if let lastCheck = lastCheck.withLock(\.self), lastCheck.at + .seconds(30) > .now { return lastCheck.isRunning }
-        let isRunning = (try? await client.isConsumed(QueueName.questions, within: .zero)) ?? false
+        let isRunning = (try? await client.isConsumed(QueueName.assistantQuestions, within: .zero)) ?? false
         lastCheck.withLock { $0 = (isRunning, .now) }
         return isRunning
     }

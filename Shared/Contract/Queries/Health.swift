@@ -199,7 +199,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         /// The command that a replica names when it refuses its database.
         package static let adoptionCommand = "booking-intake --adopt-database"
         /// What a replica reports if the broker works, but does not serve the record of the database.
-        package static let unreadableRecord = "the stream \(QueueName.database) is unreadable"
+        package static let unreadableRecord = "the stream \(QueueName.intakeDatabase) is unreadable"
 
         package init(address: String, id: String, heartbeat: Timestamp) {
             self.address = address

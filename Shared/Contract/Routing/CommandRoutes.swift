@@ -1,8 +1,8 @@
 /// The section of ``RouteTable`` for the commands that external programs send.
 package struct CommandRoutes: Sendable {
     package let bookingRequest = TypedRoute(
-        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.requests, from: .airline,
-        named: .init(queue: QueueName.requests, senders: .sellers, details: nil), problems: \.problems,
+        .command, RoutingKey.bookingRequest, BookingRequest.read, to: QueueName.intakeRequests, from: .airline,
+        named: .init(queue: QueueName.intakeRequests, senders: .sellers, details: nil), problems: \.problems,
         documentation: .init(
             title: "Booking request", summary: "Request a booking.",
             details: """
@@ -37,10 +37,11 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingCancel = TypedRoute(
-        .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.aftersales, formerly: QueueName.requests,
+        .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.intakeAftersales,
+        formerly: QueueName.intakeRequests,
         from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .sellers,
+            queue: QueueName.intakeAftersales, senders: .sellers,
             details: "Other bookings get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Cancellation", summary: "Cancel a booking.",
@@ -59,8 +60,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingGroup = TypedRoute(
-        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .airline,
-        named: .init(queue: QueueName.groups, senders: .sellers, details: nil), problems: \.problems,
+        .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.intakeGroups, from: .airline,
+        named: .init(queue: QueueName.intakeGroups, senders: .sellers, details: nil), problems: \.problems,
         documentation: .init(
             title: "Group booking", summary: "Book several requests together: either all of them or none.",
             details: """
@@ -77,10 +78,11 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingGroupCancel = TypedRoute(
-        .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.aftersales, formerly: QueueName.groups,
+        .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.intakeAftersales,
+        formerly: QueueName.intakeGroups,
         from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .sellers,
+            queue: QueueName.intakeAftersales, senders: .sellers,
             details: "Other groups get `not_found`. `force` does not cancel a flown booking."),
         documentation: .init(
             title: "Group cancellation", summary: "Cancel all bookings of a group.",
@@ -91,9 +93,9 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingChange = TypedRoute(
-        .command, RoutingKey.bookingChange, BookingChange.read, to: QueueName.aftersales, from: .airline,
+        .command, RoutingKey.bookingChange, BookingChange.read, to: QueueName.intakeAftersales, from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .sellers,
+            queue: QueueName.intakeAftersales, senders: .sellers,
             details: "Other bookings get `not_found`. After departure, a new name also gets `flight_departed`."),
         documentation: .init(
             title: "Booking change", summary: "Correct a confirmed booking.",
@@ -122,9 +124,10 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingComment = TypedRoute(
-        .command, RoutingKey.bookingComment, BookingComment.read, to: QueueName.aftersales, from: .upstreamAndOperator,
+        .command, RoutingKey.bookingComment, BookingComment.read, to: QueueName.intakeAftersales,
+        from: .upstreamAndOperator,
         named: .init(
-            queue: QueueName.aftersales, senders: .sellersExceptClerks,
+            queue: QueueName.intakeAftersales, senders: .sellersExceptClerks,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Comment", summary: "Store a passenger's comment.",
@@ -135,8 +138,9 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingRecord = TypedRoute(
-        .command, RoutingKey.bookingRecord, { try BookingRecord.read($0) }, to: QueueName.records, from: [.operator],
-        named: .init(queue: QueueName.records, senders: [.operator], details: nil), problems: \.problems,
+        .command, RoutingKey.bookingRecord, { try BookingRecord.read($0) }, to: QueueName.intakeRecords,
+        from: [.operator],
+        named: .init(queue: QueueName.intakeRecords, senders: [.operator], details: nil), problems: \.problems,
         documentation: .init(
             title: "Backfilled booking", summary: "Backfill a booking that another system has confirmed.",
             details: """
@@ -149,7 +153,7 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let destinationSet = TypedRoute(
-        .command, RoutingKey.destinationSet, DestinationSet.read, to: QueueName.changes, from: [.operator],
+        .command, RoutingKey.destinationSet, DestinationSet.read, to: QueueName.intakeChanges, from: [.operator],
         documentation: .init(
             title: "Destination", summary: "Register or change a destination.",
             details: """
@@ -170,7 +174,7 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let flightSchedule = TypedRoute(
-        .command, RoutingKey.flightSchedule, FlightSchedule.read, to: QueueName.changes, from: [.operator],
+        .command, RoutingKey.flightSchedule, FlightSchedule.read, to: QueueName.intakeChanges, from: [.operator],
         documentation: .init(
             title: "Flight", summary: "Register or change a flight.",
             details: """
@@ -196,7 +200,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let flightReschedule = TypedRoute(
-        .command, RoutingKey.flightReschedule, FlightReschedule.read, to: QueueName.changes, from: .clerkAndOperator,
+        .command, RoutingKey.flightReschedule, FlightReschedule.read, to: QueueName.intakeChanges,
+        from: .clerkAndOperator,
         documentation: .init(
             title: "New flight times", summary: "Change the times of a flight, as for a delay.",
             details: """
@@ -205,7 +210,7 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let flightCancel = TypedRoute(
-        .command, RoutingKey.flightCancel, FlightCancel.read, to: QueueName.aftersales, from: .clerkAndOperator,
+        .command, RoutingKey.flightCancel, FlightCancel.read, to: QueueName.intakeAftersales, from: .clerkAndOperator,
         documentation: .init(
             title: "Flight cancellation", summary: "Cancel a flight.",
             details: """
@@ -229,7 +234,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let customerForget = TypedRoute(
-        .command, RoutingKey.customerForget, CustomerForget.read, to: QueueName.aftersales, from: .clerkAndOperator,
+        .command, RoutingKey.customerForget, CustomerForget.read, to: QueueName.intakeAftersales,
+        from: .clerkAndOperator,
         documentation: .init(
             title: "Erasure of personal data", summary: "Erase a person's data (GDPR).",
             details: """
@@ -260,9 +266,9 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let seatsHold = TypedRoute(
-        .command, RoutingKey.seatsHold, SeatHold.read, to: QueueName.holds, from: .upstreamAndOperator,
+        .command, RoutingKey.seatsHold, SeatHold.read, to: QueueName.intakeHolds, from: .upstreamAndOperator,
         named: .init(
-            queue: QueueName.holds, senders: .sellersExceptClerks, details: "The hold belongs to that publisher."),
+            queue: QueueName.intakeHolds, senders: .sellersExceptClerks, details: "The hold belongs to that publisher."),
         problems: \.problems,
         documentation: .init(
             title: "Seat hold", summary: "Hold seats and fares while a customer pays.",
@@ -284,9 +290,10 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let seatsRelease = TypedRoute(
-        .command, RoutingKey.seatsRelease, SeatRelease.read, to: QueueName.holds, from: .upstreamAndOperator,
+        .command, RoutingKey.seatsRelease, SeatRelease.read, to: QueueName.intakeHolds, from: .upstreamAndOperator,
         named: .init(
-            queue: QueueName.holds, senders: .sellersExceptClerks, details: "Other publishers' holds are not affected."),
+            queue: QueueName.intakeHolds, senders: .sellersExceptClerks,
+            details: "Other publishers' holds are not affected."),
         documentation: .init(
             title: "Seat release", summary: "Release the unused seats of a hold.",
             details: """
@@ -295,7 +302,8 @@ package struct CommandRoutes: Sendable {
                 """))
 
     package let bookingResend = TypedRoute(
-        .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.aftersales, formerly: QueueName.mails,
+        .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.intakeAftersales,
+        formerly: QueueName.intakeMails,
         from: .clerkAndOperator,
         documentation: .init(
             title: "Resend request", summary: "Send a booking's mail again.",

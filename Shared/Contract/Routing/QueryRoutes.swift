@@ -3,7 +3,7 @@ package struct QueryRoutes: Sendable {
     package let queryBooking = TypedRoute(
         .query, RoutingKey.queryBooking, BookingQuery.read, to: QueueName.intakeQueries, from: .airline,
         named: .init(
-            queue: QueueName.aftersalesQueries, senders: .sellers,
+            queue: QueueName.intakeAftersalesQueries, senders: .sellers,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Booking query", summary: "Get a booking.",
@@ -13,9 +13,9 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryBookings = TypedRoute(
-        .query, RoutingKey.queryBookings, BookingsQuery.read, to: QueueName.lists, from: .upstreamAndOperator,
+        .query, RoutingKey.queryBookings, BookingsQuery.read, to: QueueName.intakeLists, from: .upstreamAndOperator,
         named: .init(
-            queue: QueueName.lists, senders: .publisherAndOperator,
+            queue: QueueName.intakeLists, senders: .publisherAndOperator,
             details: "The name in the key overrides any publisher in the body."),
         documentation: .init(
             title: "Booking list query", summary: "List bookings by booking number.",
@@ -25,10 +25,10 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryReport = TypedRoute(
-        .query, RoutingKey.queryReport, ReportQuery.read, to: QueueName.reports,
+        .query, RoutingKey.queryReport, ReportQuery.read, to: QueueName.statsQueries,
         from: [.upstream, .accountant, .operator],
         named: .init(
-            queue: QueueName.forecasts, senders: [.publisher, .accountant, .operator],
+            queue: QueueName.statsForecasts, senders: [.publisher, .accountant, .operator],
             details: "Separate statistics exist for the first 1,000 publishers. Others get `unavailable`."),
         documentation: .init(
             title: "Report query", summary: "Get the statistics.",
@@ -80,7 +80,7 @@ package struct QueryRoutes: Sendable {
             details: "The reply includes the price and the free seats. An unknown flight gets `not_found`."))
 
     package let queryFlights = TypedRoute(
-        .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.lists, from: .sellers,
+        .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.intakeLists, from: .sellers,
         documentation: .init(
             title: "Flight list query", summary: "Search for flights by route, dates and free seats.",
             details: """
@@ -109,9 +109,9 @@ package struct QueryRoutes: Sendable {
         ))
 
     package let queryAlike = TypedRoute(
-        .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.aftersalesQueries, from: .airline,
+        .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.intakeAftersalesQueries, from: .airline,
         named: .init(
-            queue: QueueName.aftersalesQueries, senders: .publisherAndOperator,
+            queue: QueueName.intakeAftersalesQueries, senders: .publisherAndOperator,
             details: "Of other bookings, the reply reveals only that their ids are in use."),
         documentation: .init(
             title: "Similar bookings query",
@@ -119,7 +119,7 @@ package struct QueryRoutes: Sendable {
             isInternal: true))
 
     package let queryForecast = TypedRoute(
-        .query, RoutingKey.queryForecast, ForecastQuery.read, to: QueueName.forecasts, from: .upstreamAndOperator,
+        .query, RoutingKey.queryForecast, ForecastQuery.read, to: QueueName.statsForecasts, from: .upstreamAndOperator,
         documentation: .init(
             title: "Forecast query", summary: "Get a forecast of bookings.",
             details: """
@@ -129,13 +129,13 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryAdvice = TypedRoute(
-        .query, RoutingKey.queryAdvice, AdviceQuery.read, to: QueueName.forecasts, from: .upstreamAndOperator,
+        .query, RoutingKey.queryAdvice, AdviceQuery.read, to: QueueName.statsForecasts, from: .upstreamAndOperator,
         documentation: .init(
             title: "Advice query", summary: "Get recommendations for candy purchases and fare changes.",
             details: "No recommendation is applied automatically. Use `tariff.set` to change prices."))
 
     package let queryAsk = TypedRoute(
-        .query, RoutingKey.queryAsk, AskQuery.read, to: QueueName.questions, from: .upstreamAndOperator,
+        .query, RoutingKey.queryAsk, AskQuery.read, to: QueueName.assistantQuestions, from: .upstreamAndOperator,
         documentation: .init(
             title: "Natural-language question", summary: "Ask a question in plain Spanish or English.",
             details: """
@@ -149,7 +149,7 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryPassengers = TypedRoute(
-        .query, RoutingKey.queryPassengers, PassengersQuery.read, to: QueueName.aftersalesQueries,
+        .query, RoutingKey.queryPassengers, PassengersQuery.read, to: QueueName.intakeAftersalesQueries,
         from: .clerkAndOperator,
         documentation: .init(
             title: "Passenger list query", summary: "List the passengers of a flight.",
@@ -160,7 +160,7 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryFind = TypedRoute(
-        .query, RoutingKey.queryFind, FindQuery.read, to: QueueName.searches, from: .clerkAndOperator,
+        .query, RoutingKey.queryFind, FindQuery.read, to: QueueName.intakeSearches, from: .clerkAndOperator,
         documentation: .init(
             title: "Booking search", summary: "Search for bookings by number, id, e-mail address or name.",
             details: """
@@ -173,9 +173,9 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryHistory = TypedRoute(
-        .query, RoutingKey.queryHistory, HistoryQuery.read, to: QueueName.searches, from: .clerkAndOperator,
+        .query, RoutingKey.queryHistory, HistoryQuery.read, to: QueueName.intakeSearches, from: .clerkAndOperator,
         named: .init(
-            queue: QueueName.searches, senders: .sellers,
+            queue: QueueName.intakeSearches, senders: .sellers,
             details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Booking history query", summary: "Get the history of a booking.",
@@ -185,13 +185,13 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryChanges = TypedRoute(
-        .query, RoutingKey.queryChanges, ChangesQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        .query, RoutingKey.queryChanges, ChangesQuery.read, to: QueueName.intakeAftersalesQueries, from: [.operator],
         documentation: .init(
             title: "Audit log query", summary: "List who changed fares, departure times and seat counts.",
             details: "The changes to a `destination` or a `flight_id` are paginated, newest first."))
 
     package let queryComments = TypedRoute(
-        .query, RoutingKey.queryComments, CommentsQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        .query, RoutingKey.queryComments, CommentsQuery.read, to: QueueName.intakeAftersalesQueries, from: [.operator],
         documentation: .init(
             title: "Comment list query", summary: "List passengers' comments.",
             details: """
@@ -200,7 +200,7 @@ package struct QueryRoutes: Sendable {
                 """))
 
     package let queryOpinions = TypedRoute(
-        .query, RoutingKey.queryOpinions, ReportQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        .query, RoutingKey.queryOpinions, ReportQuery.read, to: QueueName.intakeAftersalesQueries, from: [.operator],
         documentation: .init(
             title: "Comment statistics query",
             summary: "From stats to booking-intake: get the comment statistics for a report.", isInternal: true))

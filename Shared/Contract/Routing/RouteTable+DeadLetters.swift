@@ -3,7 +3,7 @@ extension RouteTable {
     package static func route(of operation: LetterOperation) -> TypedRoute<LetterQuestion> {
         let isQuery = [.list, .summary, .show, .export, .replays].contains(operation)
         return TypedRoute(
-            isQuery ? .query : .command, operation.routingKey, operation.read, to: QueueName.letterOperations,
+            isQuery ? .query : .command, operation.routingKey, operation.read, to: QueueName.deadLetterOperations,
             from: [.operator], documentation: documentation(of: operation))
     }
 

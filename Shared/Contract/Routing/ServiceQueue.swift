@@ -29,48 +29,51 @@ package struct ServiceQueue: Sendable {
     static func names(of kind: Kind) -> [String] { all.filter { $0.kind == kind }.map(\.name) }
 
     private static let messageQueues: [ServiceQueue] = [
-        ServiceQueue(QueueName.requests, .guarded, "Booking requests."),
-        ServiceQueue(QueueName.groups, .guarded, "Group bookings."),
-        ServiceQueue(QueueName.holds, .guarded, "Commands that hold and release seats."),
-        ServiceQueue(QueueName.lists, .query, "Queries for lists."),
-        ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
-        ServiceQueue(QueueName.records, .guarded, "Bookings that another system has confirmed."),
+        ServiceQueue(QueueName.intakeRequests, .guarded, "Booking requests."),
+        ServiceQueue(QueueName.intakeGroups, .guarded, "Group bookings."),
+        ServiceQueue(QueueName.intakeHolds, .guarded, "Commands that hold and release seats."),
+        ServiceQueue(QueueName.intakeLists, .query, "Queries for lists."),
+        ServiceQueue(QueueName.intakePriced, .guarded, "Prices, each of which confirms its booking."),
+        ServiceQueue(QueueName.intakeRecords, .guarded, "Bookings that another system has confirmed."),
         ServiceQueue(
-            QueueName.changes, .guarded, "Changes to destinations, flights, the tariff and publishers' terms."),
+            QueueName.intakeChanges, .guarded, "Changes to destinations, flights, the tariff and publishers' terms."),
         ServiceQueue(QueueName.intakeQueries, .query, "Queries that the database answers."),
         ServiceQueue(
-            QueueName.aftersales, .guarded,
+            QueueName.intakeAftersales, .guarded,
             "Commands about existing bookings, flight cancellations and erasures, in order."),
-        ServiceQueue(QueueName.aftersalesQueries, .query, "Queries about confirmed bookings and their flights."),
-        ServiceQueue(QueueName.searches, .query, "Booking searches and history queries."),
-        ServiceQueue(QueueName.mails, .guarded, "The results of mails and erasures."),
+        ServiceQueue(QueueName.intakeAftersalesQueries, .query, "Queries about confirmed bookings and their flights."),
+        ServiceQueue(QueueName.intakeSearches, .query, "Booking searches and history queries."),
+        ServiceQueue(QueueName.intakeMails, .guarded, "The results of mails and erasures."),
         ServiceQueue(
-            QueueName.refusedEvents, .guarded,
+            QueueName.intakeRefused, .guarded,
             "Events that a listener's queue has refused, until booking-intake has stored them."),
-        ServiceQueue(QueueName.replays, .guarded, "Requests to replay bookings for a rebuild of the statistics."),
+        ServiceQueue(QueueName.intakeReplays, .guarded, "Requests to replay bookings for a rebuild of the statistics."),
         ServiceQueue(
-            QueueName.database, .stream,
+            QueueName.intakeDatabase, .stream,
             "Records which database belongs to the installation. The stream has no bindings."),
-        ServiceQueue(QueueName.accepted, .guarded, "Accepted bookings without a price."),
-        ServiceQueue(QueueName.quotes, .query, "Quotes, and the queries that apply the tariff."),
-        ServiceQueue(QueueName.candies, .guarded, "Confirmed, backfilled and replayed bookings."),
-        ServiceQueue(QueueName.settled, .guarded, "Counts of the bookings that have an outcome."),
-        ServiceQueue(QueueName.figures, .guarded, "The outcomes and candies from which the statistics are computed."),
-        ServiceQueue(QueueName.checkpoints, .guarded, "Counts of bookings, against which the statistics are verified."),
-        ServiceQueue(QueueName.reports, .query, "Report queries."),
-        ServiceQueue(QueueName.forecasts, .query, "Queries for forecasts, advice and a single publisher's report."),
-        ServiceQueue(QueueName.questions, .query, "Natural-language questions."),
-        ServiceQueue(QueueName.notifications, .guarded, "Events that cause a mail to the customer."),
-        ServiceQueue(QueueName.changedBookings, .guarded, "Booking changes that cause a mail to the customer."),
+        ServiceQueue(QueueName.pricingAccepted, .guarded, "Accepted bookings without a price."),
+        ServiceQueue(QueueName.pricingQuotes, .query, "Quotes, and the queries that apply the tariff."),
+        ServiceQueue(QueueName.candyConfirmed, .guarded, "Confirmed, backfilled and replayed bookings."),
+        ServiceQueue(QueueName.candyCheckpoints, .guarded, "Counts of the bookings that have an outcome."),
         ServiceQueue(
-            QueueName.resends, .guarded,
+            QueueName.statsSettled, .guarded, "The outcomes and candies from which the statistics are computed."),
+        ServiceQueue(
+            QueueName.statsCheckpoints, .guarded, "Counts of bookings, against which the statistics are verified."),
+        ServiceQueue(QueueName.statsQueries, .query, "Report queries."),
+        ServiceQueue(
+            QueueName.statsForecasts, .query, "Queries for forecasts, advice and a single publisher's report."),
+        ServiceQueue(QueueName.assistantQuestions, .query, "Natural-language questions."),
+        ServiceQueue(QueueName.notifierSettled, .guarded, "Events that cause a mail to the customer."),
+        ServiceQueue(QueueName.notifierChanged, .guarded, "Booking changes that cause a mail to the customer."),
+        ServiceQueue(
+            QueueName.notifierResends, .guarded,
             """
             The mails that are sent first. Besides the requests to send a mail again, the queue receives two kinds of \
             message directly: the changes and cancellations that the airline causes, and notifier's follow-ups of \
             outdated mails.
             """),
         ServiceQueue(
-            QueueName.welcomes, .guarded,
+            QueueName.notifierWelcomes, .guarded,
             """
             Welcome mails, which notifier moves here to send them last. The queue has no bindings. The broker moves \
             expired messages back to `notifier.settled`, so that they are also sent after a rollback to 0.4.
@@ -83,9 +86,9 @@ package struct ServiceQueue: Sendable {
             and deletes those streams. Individual letters cannot be removed from a stream, so compaction copies the \
             remaining letters to a new stream.
             """),
-        ServiceQueue(QueueName.letterOperations, .query, "Queries and commands about dead letters."),
+        ServiceQueue(QueueName.deadLetterOperations, .query, "Queries and commands about dead letters."),
         ServiceQueue(
-            QueueName.letterReplays, .unguarded,
+            QueueName.deadLetterReplays, .unguarded,
             "The next steps of replays, and the erasures that have no `reply_to`. The queue has no bindings."),
     ]
 

@@ -1,7 +1,7 @@
 /// The section of ``RouteTable`` for the tariff and the publishers' terms.
 package struct TariffRoutes: Sendable {
     package let tariffSet = TypedRoute(
-        .command, RoutingKey.tariffSet, TariffSet.read, to: QueueName.changes, from: [.operator],
+        .command, RoutingKey.tariffSet, TariffSet.read, to: QueueName.intakeChanges, from: [.operator],
         documentation: .init(
             title: "Tariff", summary: "Replace the rules by which seats are priced.",
             details: """
@@ -27,7 +27,7 @@ package struct TariffRoutes: Sendable {
                 """))
 
     package let publisherSet = TypedRoute(
-        .command, RoutingKey.publisherSet, PublisherSet.read, to: QueueName.changes, from: [.operator],
+        .command, RoutingKey.publisherSet, PublisherSet.read, to: QueueName.intakeChanges, from: [.operator],
         documentation: .init(
             title: "Publisher's terms", summary: "Set whether a publisher has the promotion, and how much it may hold.",
             details: """
@@ -40,12 +40,14 @@ package struct TariffRoutes: Sendable {
                 """))
 
     package let queryPublishers = TypedRoute(
-        .query, RoutingKey.queryPublishers, PublishersQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
+        .query, RoutingKey.queryPublishers, PublishersQuery.read, to: QueueName.intakeAftersalesQueries,
+        from: [.operator],
         documentation: .init(
             title: "Publisher list query", summary: "List the publishers' terms and held seats.", isInternal: true))
 
     package let queryHolders = TypedRoute(
-        .query, RoutingKey.queryHolders, HoldersQuery.read, to: QueueName.aftersalesQueries, from: .clerkAndOperator,
+        .query, RoutingKey.queryHolders, HoldersQuery.read, to: QueueName.intakeAftersalesQueries,
+        from: .clerkAndOperator,
         documentation: .init(
             title: "Holder list query", summary: "List who holds seats on a flight.", isInternal: true))
 
@@ -56,35 +58,35 @@ package struct TariffRoutes: Sendable {
             details: "An installation whose tariff has never been set has revision 0, and no rules."))
 
     package let queryTariffRevision = TypedRoute(
-        .query, RoutingKey.queryTariffRevision, TariffRevisionQuery.read, to: QueueName.aftersalesQueries,
+        .query, RoutingKey.queryTariffRevision, TariffRevisionQuery.read, to: QueueName.intakeAftersalesQueries,
         from: [.operator],
         documentation: .init(
             title: "Tariff revision query", summary: "Get a current or former tariff with its author.", isInternal: true
         ))
 
     package let queryTariffPreview = TypedRoute(
-        .query, RoutingKey.queryTariffPreview, TariffPreviewQuery.read, to: QueueName.searches, from: [.operator],
+        .query, RoutingKey.queryTariffPreview, TariffPreviewQuery.read, to: QueueName.intakeSearches, from: [.operator],
         documentation: .init(
             title: "Tariff preview query", summary: "Find out which prices a tariff would change.", isInternal: true))
 
     package let queryPrices = TypedRoute(
-        .query, RoutingKey.queryPrices, PricesQuery.read, to: QueueName.searches, from: [.operator],
+        .query, RoutingKey.queryPrices, PricesQuery.read, to: QueueName.intakeSearches, from: [.operator],
         documentation: .init(
             title: "Price step query", summary: "Get the price steps of stored or planned flights.", isInternal: true))
 
     package let tariffOffers = TypedRoute(
-        .query, RoutingKey.tariffOffers, PricingTask.read, to: QueueName.quotes,
+        .query, RoutingKey.tariffOffers, PricingTask.read, to: QueueName.pricingQuotes,
         documentation: .init(
             title: "Offers requested", summary: "From booking-intake to pricing: compute the offers of flights."))
 
     package let tariffSteps = TypedRoute(
-        .query, RoutingKey.tariffSteps, PricingTask.read, to: QueueName.quotes,
+        .query, RoutingKey.tariffSteps, PricingTask.read, to: QueueName.pricingQuotes,
         documentation: .init(
             title: "Price steps requested",
             summary: "From booking-intake to pricing: `query.prices`, with the tariff and the destinations' amounts."))
 
     package let tariffComparison = TypedRoute(
-        .query, RoutingKey.tariffComparison, PricingTask.read, to: QueueName.quotes,
+        .query, RoutingKey.tariffComparison, PricingTask.read, to: QueueName.pricingQuotes,
         documentation: .init(
             title: "Tariffs to compare",
             summary: "From booking-intake to pricing: `query.tariff_preview`, with the tariff and a page of flights."))

@@ -67,8 +67,10 @@ package struct Topology: Sendable {
 
     private static let workQueues: [DeclaredQueue] =
         (guardedQueues + guardedQueues.map(QueueName.quarantine) + ServiceQueue.names(of: .unguarded))
-        .map { DeclaredQueue(name: $0, arguments: $0 == QueueName.welcomes ? welcomeArguments : quorum) }
-        + streams.map { DeclaredQueue(name: $0, arguments: $0 == QueueName.database ? databaseArguments : stream) }
+        .map { DeclaredQueue(name: $0, arguments: $0 == QueueName.notifierWelcomes ? welcomeArguments : quorum) }
+        + streams.map {
+            DeclaredQueue(name: $0, arguments: $0 == QueueName.intakeDatabase ? databaseArguments : stream)
+        }
 
     private static let streams = ServiceQueue.names(of: .stream)
     private static let stream: [String: QueueArgument] = ["x-queue-type": .text("stream")]
@@ -85,7 +87,7 @@ package struct Topology: Sendable {
     /// notifier 0.4 does not consume the queue of welcome mails. So that a rollback loses none, the broker moves them
     /// to `notifier.settled` after an hour.
     private static let welcomeArguments = forwarding(after: 3_600_000)
-        .merging(["x-dead-letter-routing-key": .text(QueueName.notifications)]) { $1 }
+        .merging(["x-dead-letter-routing-key": .text(QueueName.notifierSettled)]) { $1 }
 
     private static func queue(of delay: RetrySchedule.Delay) -> DeclaredQueue {
         DeclaredQueue(name: delay.name, arguments: forwarding(after: delay.milliseconds))

@@ -1,9 +1,9 @@
 /// The section of ``RouteTable`` for the messages that manage a booked trip, and for the ledger.
 package struct TripRoutes: Sendable {
     package let tripChange = TypedRoute(
-        .command, RoutingKey.tripChange, TripChange.read, to: QueueName.aftersales, from: .airline,
+        .command, RoutingKey.tripChange, TripChange.read, to: QueueName.intakeAftersales, from: .airline,
         named: .init(
-            queue: QueueName.aftersales, senders: .sellers,
+            queue: QueueName.intakeAftersales, senders: .sellers,
             details: "Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`."),
         documentation: .init(
             title: "Trip change", summary: "Change several bookings of a trip: either all of them or none.",
@@ -18,8 +18,8 @@ package struct TripRoutes: Sendable {
                 """))
 
     package let tripCancel = TypedRoute(
-        .command, RoutingKey.tripCancel, TripCancel.read, to: QueueName.aftersales, from: .airline,
-        named: .init(queue: QueueName.aftersales, senders: .sellers, details: "Other bookings get `not_found`."),
+        .command, RoutingKey.tripCancel, TripCancel.read, to: QueueName.intakeAftersales, from: .airline,
+        named: .init(queue: QueueName.intakeAftersales, senders: .sellers, details: "Other bookings get `not_found`."),
         documentation: .init(
             title: "Trip cancellation", summary: "Cancel several bookings of a trip: either all of them or none.",
             details: """
@@ -29,8 +29,8 @@ package struct TripRoutes: Sendable {
                 """))
 
     package let tripExchange = TypedRoute(
-        .command, RoutingKey.tripExchange, TripExchange.read, to: QueueName.aftersales, from: .airline,
-        named: .init(queue: QueueName.aftersales, senders: .sellers, details: "Other bookings get `not_found`."),
+        .command, RoutingKey.tripExchange, TripExchange.read, to: QueueName.intakeAftersales, from: .airline,
+        named: .init(queue: QueueName.intakeAftersales, senders: .sellers, details: "Other bookings get `not_found`."),
         problems: \.problems,
         documentation: .init(
             title: "Trip exchange", summary: "Replace bookings of a trip with new bookings.",
@@ -68,9 +68,9 @@ package struct TripRoutes: Sendable {
                 """))
 
     package let queryTrip = TypedRoute(
-        .query, RoutingKey.queryTrip, TripQuery.read, to: QueueName.aftersalesQueries, from: .airline,
+        .query, RoutingKey.queryTrip, TripQuery.read, to: QueueName.intakeAftersalesQueries, from: .airline,
         named: .init(
-            queue: QueueName.aftersalesQueries, senders: .sellers, details: "Other trips get `not_found`."),
+            queue: QueueName.intakeAftersalesQueries, senders: .sellers, details: "Other trips get `not_found`."),
         documentation: .init(
             title: "Trip query", summary: "Get all bookings of a trip.",
             details: """
@@ -80,9 +80,9 @@ package struct TripRoutes: Sendable {
                 """))
 
     package let querySales = TypedRoute(
-        .query, RoutingKey.querySales, SalesQuery.read, to: QueueName.searches, from: [.accountant, .operator],
+        .query, RoutingKey.querySales, SalesQuery.read, to: QueueName.intakeSearches, from: [.accountant, .operator],
         named: .init(
-            queue: QueueName.searches, senders: [.publisher, .accountant, .operator],
+            queue: QueueName.intakeSearches, senders: [.publisher, .accountant, .operator],
             details: "The name in the key overrides any publisher in the body."),
         documentation: .init(
             title: "Ledger query", summary: "List the sales and refunds of a period.",
@@ -95,7 +95,8 @@ package struct TripRoutes: Sendable {
                 """))
 
     package let queryRevenue = TypedRoute(
-        .query, RoutingKey.queryRevenue, RevenueQuery.read, to: QueueName.searches, from: [.accountant, .operator],
+        .query, RoutingKey.queryRevenue, RevenueQuery.read, to: QueueName.intakeSearches,
+        from: [.accountant, .operator],
         documentation: .init(
             title: "Revenue query", summary: "Sum the ledger for each route or publisher.",
             isInternal: true))

@@ -17,7 +17,7 @@ package struct BookingLetters: Sendable {
         query.bodies = true
         let key = LetterOperation.list.routingKey
         for _ in 0..<maxPages {
-            switch await queries.ask(key, query, as: LetterPage.self, servedFrom: QueueName.letterOperations) {
+            switch await queries.ask(key, query, as: LetterPage.self, servedFrom: QueueName.deadLetterOperations) {
             case .failure(let failure):
                 self.failure = failure
                 return

@@ -12,9 +12,9 @@ struct StartUp: Codable, Sendable {
     /// The queue of each service, and the minimum number of messages that wait there after `requests` requests were
     /// sent. The minimum is 1 for events, because a bundle can contain many events.
     private static let queues = [
-        "booking-intake": (QueueName.requests, requests), "pricing": (QueueName.accepted, 1),
-        "candy-accounting": (QueueName.candies, 1), "stats": (QueueName.figures, 1),
-        "notifier": (QueueName.notifications, 1), "dead-letter": (QueueName.deadLetters, 1),
+        "booking-intake": (QueueName.intakeRequests, requests), "pricing": (QueueName.pricingAccepted, 1),
+        "candy-accounting": (QueueName.candyConfirmed, 1), "stats": (QueueName.statsSettled, 1),
+        "notifier": (QueueName.notifierSettled, 1), "dead-letter": (QueueName.deadLetters, 1),
     ]
     private static let requests = 100
 

@@ -14,7 +14,7 @@ struct PoisonConsumer {
             if !held.isEmpty {
                 return ServicePlan([Subscription(held) { _ in throw DependencyUnavailable("everything", Never()) }])
             }
-            let subscription = Subscription(QueueName.notifications) { batch in
+            let subscription = Subscription(QueueName.notifierSettled) { batch in
                 service.logger.info("received", metadata: ["batch": "\(batch.count)"])
                 for delivery in batch {
                     let name = try? JSON.decode(BookingOutcome.self, from: delivery.body).passengerName

@@ -31,7 +31,9 @@ struct BackgroundTests {
             let sweeper = Sweeper(outbox: intake.outbox, timeout: .seconds(3_600))
             #expect(try await sweep(sweeper).isEmpty)
             try await intake.execute("UPDATE bookings SET accepted_at = accepted_at - interval '2 hours'")
-            for backlogs in [[QueueName.accepted: 1], [QueueName.prices: 1], [QueueName.accepted: Int?.none]] {
+            for backlogs in [
+                [QueueName.pricingAccepted: 1], [QueueName.intakePriced: 1], [QueueName.pricingAccepted: Int?.none],
+            ] {
                 #expect(try await sweep(sweeper, backlogs: backlogs).isEmpty)
             }
             let sent = try await sweep(sweeper).bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
@@ -115,7 +117,7 @@ struct BackgroundTests {
             try await intake.book(SampleRequest(flight: "none"))
             let publisher = CheckpointPublisher(
                 database: intake.database, interval: .seconds(3_600))
-            let behind = RecordingBroker(backlogs: [QueueName.checkpoints: 1])
+            let behind = RecordingBroker(backlogs: [QueueName.statsCheckpoints: 1])
             let idle = RecordingBroker()
             let makeDue: PostgresStatement = "UPDATE checkpoints SET made_at = now() - interval '2 hours'"
             for broker in [behind, idle] {

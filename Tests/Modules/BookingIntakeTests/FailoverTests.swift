@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Leases and drain checks after the loss of a broker node", .enabled(if: TestEnvironment.hasServers))
 struct FailoverTests {
-    private let queue = QueueName.changes
+    private let queue = QueueName.intakeChanges
 
     @Test("a lease is acquired only if nobody has renewed or acquired it since it was read")
     func acquisition() async throws {
@@ -113,8 +113,8 @@ struct FailoverTests {
     func retriedRequest() async throws {
         try await Intake.with { intake in
             let (inbox, restarted) = (intake.handlers.inbox, InboxBroker())
-            try await inbox.expectRetry(in: QueueName.requests, after: .seconds(600))
-            try await inbox.expectRetry(in: QueueName.requests, after: .seconds(1))
+            try await inbox.expectRetry(in: QueueName.intakeRequests, after: .seconds(600))
+            try await inbox.expectRetry(in: QueueName.intakeRequests, after: .seconds(1))
             try await intake.execute("UPDATE drains SET retries_due_at = retries_due_at - interval '1 minute'")
             #expect(try await !intake.drains(restarted))
             try await intake.execute("UPDATE drains SET retries_due_at = retries_due_at - interval '10 minutes'")
@@ -154,7 +154,7 @@ extension Intake {
     fileprivate func drains(_ replica: InboxBroker) async throws -> Bool {
         try await execute("UPDATE drains SET drained_at = NULL, empty_at = NULL")
         try await QueueDrain(database: handlers.database, failoverTime: .seconds(30)).check(
-            [QueueName.requests], replica)
+            [QueueName.intakeRequests], replica)
         return try await !handlers.database.run("SELECT queue FROM drains WHERE drained_at IS NOT NULL").isEmpty
     }
 }

@@ -80,11 +80,13 @@ struct InboxTests {
             for index in chain.indices { chain[index].message = AMQPMessage(body: chain[index].message.body) }
             let inbox = intake.handlers.inbox
             let first = try #require(
-                try await inbox.acquire(QueueName.aftersales, after: inbox.status(of: QueueName.aftersales)))
+                try await inbox.acquire(QueueName.intakeAftersales, after: inbox.status(of: QueueName.intakeAftersales))
+            )
             try await intake.deliver(Array(chain.prefix(2)), term: first)
             try await intake.execute("UPDATE leases SET acquired_at = now() - interval '1 hour'")
             let second = try #require(
-                try await inbox.acquire(QueueName.aftersales, after: inbox.status(of: QueueName.aftersales)))
+                try await inbox.acquire(QueueName.intakeAftersales, after: inbox.status(of: QueueName.intakeAftersales))
+            )
             await #expect(throws: LeaseLost.self) { try await intake.deliver([chain[2]], term: first) }
             for index in chain.indices { chain[index].isRedelivered = true }
             for _ in 1...2 { try await intake.deliver(chain, term: second) }

@@ -192,7 +192,7 @@ struct ParallelInboxTests {
             try await intake.execute(
                 """
                 INSERT INTO inbox (queue, properties, body, is_repeat, state, not_before, publisher)
-                SELECT '\(QueueName.aftersales)', '', '', false, 'retry', now() + interval '1 day', 'flood'
+                SELECT '\(QueueName.intakeAftersales)', '', '', false, 'retry', now() + interval '1 day', 'flood'
                 FROM generate_series(1, 100000)
                 """)
             try await InboxMonitor(inbox: intake.handlers.inbox).runOnce(InboxBroker())

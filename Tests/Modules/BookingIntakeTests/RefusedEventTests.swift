@@ -123,7 +123,7 @@ struct RefusedEventTests {
     func commands() async throws {
         try await Intake.with { intake in
             try await intake.handle(refusal("a", exchange: "bookings", key: "customer.forget"))
-            try await intake.handle(refusal("b", exchange: "", key: QueueName.aftersales))
+            try await intake.handle(refusal("b", exchange: "", key: QueueName.intakeAftersales))
             try await intake.handle(refusal("c", key: "bundled.booking.priced"))
             try await intake.handle(refusal("d", exchange: "bookings", key: "booking.priced"))
             #expect(try await attempt(intake, isAccepted: true) == ["d"])

@@ -76,7 +76,7 @@ struct ReschedulingTests {
                 #""arrives_at": "2100-01-10T16:00:00Z""#, #""remove": ["arrives_at"]"#,
             ] {
                 let messages = try await intake.offer("F", fields).messages
-                #expect(!messages.contains { $0.routingKey == QueueName.urgentMails })
+                #expect(!messages.contains { $0.routingKey == QueueName.notifierResends })
                 events += try messages.bodies("booking.changed", as: BookingChanged.self)
             }
             #expect(events.map(\.booking.arrivesAt) == [early, late, nil])

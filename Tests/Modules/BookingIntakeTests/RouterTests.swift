@@ -74,8 +74,10 @@ struct RouterTests {
                 return try await subscription.handle([message.delivery(from: queue)])[0]
             }
             #expect(
-                try await handle(from: QueueName.requests).messages.map(\.routingKey) == [RoutingKey.bookingAccepted])
-            let other = try await handle(from: QueueName.changes)
+                try await handle(from: QueueName.intakeRequests).messages.map(\.routingKey) == [
+                    RoutingKey.bookingAccepted
+                ])
+            let other = try await handle(from: QueueName.intakeChanges)
             #expect(other.deadLetterReason == "unknown_command")
         }
     }

@@ -41,7 +41,7 @@ struct TripMailMessageTests {
             let prices = try await prices(of: Family.group, intake)
             for price in prices.dropLast() { #expect(try await mails(intake.handle(price)).isEmpty) }
             let last = try await intake.handle(prices[3])
-            #expect(try mails(last) == [QueueName.notifications: [Family.all.sorted()]] && last.replies.count == 1)
+            #expect(try mails(last) == [QueueName.notifierSettled: [Family.all.sorted()]] && last.replies.count == 1)
             let message = try #require(last.messages.last)
             #expect(try TripMail.read(from: message.message.body)?.isWholeTrip == true)
             #expect(try JSON.decode(BookingOutcome.self, from: message.message.body).email == "ana@example.com")
@@ -63,7 +63,7 @@ struct TripMailMessageTests {
                 let group = BookingGroup(groupID: "g\(round)", requests: requests)
                 let prices = try await prices(of: SampleMessage("booking.group", JSON.encode(group)), intake)
                 async let (first, second) = (intake.handle(prices[0]), intake.handle(prices[1]))
-                #expect(try await mails(first, second) == [QueueName.notifications: [requests.map(\.requestID)]])
+                #expect(try await mails(first, second) == [QueueName.notifierSettled: [requests.map(\.requestID)]])
             }
         }
     }
@@ -76,7 +76,7 @@ struct TripMailMessageTests {
             requests[1].email = "teo@example.com"
             let group = SampleMessage("booking.group", JSON.encode(BookingGroup(groupID: "g", requests: requests)))
             for (price, id) in zip(try await prices(of: group, intake), Family.outward) {
-                #expect(try await mails(intake.handle(price)) == [QueueName.notifications: [[id]]])
+                #expect(try await mails(intake.handle(price)) == [QueueName.notifierSettled: [[id]]])
             }
         }
     }
@@ -90,7 +90,7 @@ struct TripMailMessageTests {
             #expect(try mails(exchanged).isEmpty)
             let priced = try await intake.price(exchanged)
             let ids = ["ana-out", "ana-out2", "teo-out", "teo-out2"]
-            #expect(try mails(priced[0], priced[1]) == [QueueName.notifications: [ids]])
+            #expect(try mails(priced[0], priced[1]) == [QueueName.notifierSettled: [ids]])
         }
     }
 
@@ -99,9 +99,9 @@ struct TripMailMessageTests {
         try await Intake.with { intake in
             try await intake.bookFamily()
             let rescheduled = try await intake.schedule("back", at: "2100-01-20T05:00:00Z", seats: 9)
-            #expect(try mails(rescheduled) == [QueueName.urgentMails: [Family.homeward]])
+            #expect(try mails(rescheduled) == [QueueName.notifierResends: [Family.homeward]])
             let cancelled = try await intake.handle(SampleMessage(cancelling: Family.outward))
-            #expect(try mails(cancelled) == [QueueName.notifications: [Family.outward]])
+            #expect(try mails(cancelled) == [QueueName.notifierSettled: [Family.outward]])
         }
     }
 

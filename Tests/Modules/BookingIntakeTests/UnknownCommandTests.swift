@@ -11,7 +11,7 @@ import Testing
     .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct UnknownCommandTests {
     private func append(_ message: SampleMessage, to intake: Intake) async throws {
-        let subscription = try #require(intake.handlers.subscriptions.first { $0.queue == QueueName.aftersales })
+        let subscription = try #require(intake.handlers.subscriptions.first { $0.queue == QueueName.intakeAftersales })
         #expect(try await subscription.handle([message.delivery(from: subscription.queue)])[0].isStored)
     }
 

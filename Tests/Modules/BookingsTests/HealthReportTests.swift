@@ -27,14 +27,14 @@ private struct Case: Sendable, CustomTestStringConvertible {
 
 private let cases: [Case] = [
     Case("all is well, without the assistant", .ok, []) { _ in },
-    Case("a short backlog", .ok, []) { $0.set(QueueName.figures, messages: 30, consumers: 1) },
+    Case("a short backlog", .ok, []) { $0.set(QueueName.statsSettled, messages: 30, consumers: 1) },
     Case("a long backlog", .ok, ["backlog pricing"], "25,000") {
-        $0.set(QueueName.accepted, messages: 25_000, consumers: 2)
+        $0.set(QueueName.pricingAccepted, messages: 25_000, consumers: 2)
     },
     Case("pricing is stopped", .problem, ["stopped pricing", "booking_waits"], "4 messages wait") {
         $0.silence(.pricing)
         $0.set("pricing.", consumers: 0)
-        $0.set(QueueName.accepted, messages: 4, consumers: 0)
+        $0.set(QueueName.pricingAccepted, messages: 4, consumers: 0)
         $0.pend("night1", seconds: 200)
     },
     Case("booking-intake consumes nothing", .problem, ["stopped booking-intake"], "stopped, or cannot use RabbitMQ") {
@@ -42,17 +42,17 @@ private let cases: [Case] = [
         $0.set("booking-intake.", consumers: 0)
     },
     Case("stats is frozen", .problem, ["no_reply stats"], "although its queues have consumers") { $0.silence(.stats) },
-    Case("a queue of queries has no consumer", .problem, ["no_consumer booking-intake"], QueueName.searches) {
-        $0.set(QueueName.searches, consumers: 0)
+    Case("a queue of queries has no consumer", .problem, ["no_consumer booking-intake"], QueueName.intakeSearches) {
+        $0.set(QueueName.intakeSearches, consumers: 0)
     },
     Case("Redis fails", .problem, ["server_fails stats"], "Redis: it does not answer") { $0.failServer(of: .stats) },
     Case("PostgreSQL fails, and queues lose their consumers", .problem, ["server_fails booking-intake"], "DATABASE_URL")
     {
         $0.failServer(of: .bookingIntake)
-        $0.set(QueueName.aftersales, consumers: 0)
+        $0.set(QueueName.intakeAftersales, consumers: 0)
     },
     Case("one service does not see a queue", .ok, []) {
-        $0.set(QueueName.accepted, messages: nil, consumers: nil, by: [.bookingIntake])
+        $0.set(QueueName.pricingAccepted, messages: nil, consumers: nil, by: [.bookingIntake])
     },
     Case("nobody sees a queue", .problem, ["queue_unknown pricing"]) {
         $0.set("pricing.", messages: nil, consumers: nil)
@@ -96,7 +96,7 @@ private let cases: [Case] = [
     },
     Case("a cancellation waits behind a backlog of requests", .ok, ["command_waits"]) {
         $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 100)
-        $0.set(QueueName.requests, messages: 500, consumers: 2)
+        $0.set(QueueName.intakeRequests, messages: 500, consumers: 2)
     },
     Case("a due command is not executed", .problem, ["command_waits"]) {
         $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 20)
@@ -104,16 +104,16 @@ private let cases: [Case] = [
         $0.replies.earlier = $0.replies.byService[.bookingIntake]?[0]
     },
     Case("two replicas are stuck", .problem, ["no_progress booking-intake"], "no progress for 25 s") {
-        $0.replies.byService[.bookingIntake]?[0].stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
+        $0.replies.byService[.bookingIntake]?[0].stalls = [25, 22].map { .init(QueueName.intakeRequests, seconds: $0) }
     },
     Case("requests fail", .problem, ["messages_fail booking-intake"], "no such column") {
-        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.requests, error: "no such column")]
+        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.intakeRequests, error: "no such column")]
     },
     Case(
         "a flight is locked", .problem, ["no_progress booking-intake", "command_waits"],
         "20 s; a lock in PostgreSQL holds up flight CM201, booking b1 find the oldest transaction"
     ) {
-        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.requests, seconds: 25)]
+        $0.replies.byService[.bookingIntake]?[0].stalls = [.init(QueueName.intakeRequests, seconds: 25)]
         $0.replies.byService[.bookingIntake]?[0].commands = Situation.waiting(nil, seconds: 20)
         $0.replies.byService[.bookingIntake]?[0].due = Situation.waiting("7", seconds: 20)
         $0.addReplica(of: .bookingIntake) { $0.locked = ["flight CM201", "booking b1"] }
@@ -173,7 +173,7 @@ private let cases: [Case] = [
     },
     Case("dead letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
         $0.replies.byService[.deadLetter]?[0].letters = Situation.waiting("l1", seconds: 90_000)
-        $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
+        $0.set(QueueName.quarantine(of: QueueName.pricingAccepted), messages: 1, consumers: 0)
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
     Case("pricing is frozen", .problem, ["no_reply pricing"]) { $0.silence(.pricing) },
@@ -185,24 +185,26 @@ private let cases: [Case] = [
         $0.silence(.assistant)
     },
     Case("two queues meet the same error", .problem, ["not_ready stats"], "stats.settled: OOM") {
-        $0.replies.byService[.stats]?[0].problems = [QueueName.figures, QueueName.checkpoints].map {
+        $0.replies.byService[.stats]?[0].problems = [QueueName.statsSettled, QueueName.statsCheckpoints].map {
             .init($0, error: "OOM")
         }
     },
     Case("a work queue is missing", .problem, ["topology_missing"], "bookings broker setup") {
-        $0.set(QueueName.accepted, messages: nil, consumers: nil)
-        $0.replies.byService[.stats]?[0].missing = [QueueName.accepted]
-        $0.replies.byService[.pricing]?[0].problems = [.init("consume \(QueueName.accepted)", error: "any words")]
+        $0.set(QueueName.pricingAccepted, messages: nil, consumers: nil)
+        $0.replies.byService[.stats]?[0].missing = [QueueName.pricingAccepted]
+        $0.replies.byService[.pricing]?[0].problems = [
+            .init("consume \(QueueName.pricingAccepted)", error: "any words")
+        ]
     },
     Case("an error accompanies a missing queue", .problem, ["topology_missing", "not_ready pricing"], "refused") {
-        $0.replies.byService[.pricing]?[0].missing = [QueueName.accepted]
+        $0.replies.byService[.pricing]?[0].missing = [QueueName.pricingAccepted]
         $0.replies.byService[.pricing]?[0].problems = [
-            .init("consume \(QueueName.accepted)", error: "the queue '\(QueueName.accepted)' is missing"),
+            .init("consume \(QueueName.pricingAccepted)", error: "the queue '\(QueueName.pricingAccepted)' is missing"),
             .init("publishing to bookings", error: "refused"),
         ]
     },
-    Case("unused queues are missing", .ok, ["topology_missing"], QueueName.questions) {
-        $0.replies.byService[.stats]?[0].missing = [QueueName.questions, "pricing.health"]
+    Case("unused queues are missing", .ok, ["topology_missing"], QueueName.assistantQuestions) {
+        $0.replies.byService[.stats]?[0].missing = [QueueName.assistantQuestions, "pricing.health"]
     },
     Case("a restore has lost data", .ok, ["data_lost booking-intake"], "lost-data.md") {
         $0.replies.byService[.bookingIntake]?[0].loss = .init(from: Situation.now, to: Situation.now)
@@ -298,12 +300,12 @@ private struct HealthReportTests {
     @Test("gives each step its state")
     func steps() {
         var situation = Situation()
-        situation.set(QueueName.requests, messages: 7, consumers: 3)
-        situation.set(QueueName.groups, messages: 2, consumers: 2)
-        situation.set(QueueName.records, consumers: 3)
-        situation.set(QueueName.holds, consumers: 3)
+        situation.set(QueueName.intakeRequests, messages: 7, consumers: 3)
+        situation.set(QueueName.intakeGroups, messages: 2, consumers: 2)
+        situation.set(QueueName.intakeRecords, consumers: 3)
+        situation.set(QueueName.intakeHolds, consumers: 3)
         situation.set("pricing.", consumers: 0)
-        situation.set(QueueName.candies, messages: nil, consumers: nil)
+        situation.set(QueueName.candyConfirmed, messages: nil, consumers: nil)
         situation.failServer(of: .stats)
         let steps = HealthReport(situation.replies, in: .english).steps
         #expect(steps.map(\.state) == [.busy, .stopped, .ok, .ok, .unknown, .failing, .ok, .ok, .off])
@@ -346,14 +348,14 @@ private struct HealthReportTests {
     @Test("counts holds as requests")
     func holds() {
         var situation = Situation()
-        situation.set(QueueName.holds, consumers: 0)
+        situation.set(QueueName.intakeHolds, consumers: 0)
         #expect(HealthReport(situation.replies, in: .english).steps[0].state == .stopped)
     }
 
     @Test("leaves unknown numbers out of its JSON")
     func unknown() {
         var situation = Situation()
-        situation.set(QueueName.candies, messages: nil, consumers: nil)
+        situation.set(QueueName.candyConfirmed, messages: nil, consumers: nil)
         situation.set("retry.1s", messages: nil, consumers: nil)
         situation.silence(.deadLetter)
         let json = String(decoding: JSON.encode(HealthReport(situation.replies, in: .english)), as: UTF8.self)

@@ -82,7 +82,7 @@ struct HealthWatchTests {
     @Test("A queue without a consumer is a problem only if a takeover would have ended")
     func unconsumed() {
         var system = WatchedInstallation()
-        system.unconsumedQueue = QueueName.aftersales
+        system.unconsumedQueue = QueueName.intakeAftersales
         system.watch(seconds: 4)
         #expect(system.problems.isEmpty)
         system.watch(seconds: 2)

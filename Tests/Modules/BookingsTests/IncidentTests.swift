@@ -68,8 +68,8 @@ struct IncidentTests {
 
     @Test("A missing queue is one incident, although it stalls other steps")
     mutating func missingQueue() {
-        system.missingQueue = QueueName.notifications
-        system.unconsumedQueue = QueueName.aftersales
+        system.missingQueue = QueueName.notifierSettled
+        system.unconsumedQueue = QueueName.intakeAftersales
         system.watch(seconds: 20)
         #expect(faults == [.topologyMissing])
     }
@@ -87,7 +87,7 @@ struct IncidentTests {
     @Test("An outage lasts until its steps work again, and does not hide a kill")
     mutating func outage() {
         system.isDatabaseDown = true
-        system.unconsumedQueue = QueueName.aftersales
+        system.unconsumedQueue = QueueName.intakeAftersales
         system.watch(seconds: 4)
         system.replicas[.bookingIntake]?.removeLast()
         system.watch(seconds: 4)

@@ -15,7 +15,7 @@ private enum Replica {
         var health = ServiceHealth(of: .notifier)
         health.replica = .init(id: "\(id)", uptime: 60_000, handled: [:])
         health.queues = Topology(retrySchedule: RetrySchedule(fast: false)).queues.map {
-            $0.name == QueueName.notifications
+            $0.name == QueueName.notifierSettled
                 ? .init($0.name, messages: messages, consumers: consumers) : .init($0.name, messages: 0, consumers: 1)
         }
         let problem = [
@@ -32,7 +32,7 @@ private enum Replica {
         if self == .refused || self == .refusedAddresses {
             server.usage?.suspectsAddresses = self == .refusedAddresses
             server.usage?.failingMilliseconds = 30_000
-            health.stalls = [.init(QueueName.notifications, seconds: 10, error: problem[self])]
+            health.stalls = [.init(QueueName.notifierSettled, seconds: 10, error: problem[self])]
         }
         health.dependencies = [server]
         return health

@@ -120,7 +120,7 @@ struct WatchedInstallation {
     private func reply(of replica: Replica, _ service: HealthReporter, to query: HealthQuery) -> ServiceHealth {
         var health = ServiceHealth(of: service)
         let uptime = time - replica.start
-        let handled = service == .pricing ? [QueueName.accepted: Int(uptime) * Self.pricingRate] : [:]
+        let handled = service == .pricing ? [QueueName.pricingAccepted: Int(uptime) * Self.pricingRate] : [:]
         health.replica = .init(id: replica.id, uptime: Int(uptime * 1_000), handled: handled)
         health.replica?.host = replica.id
         health.replica?.isStarting = replica.isStarting

@@ -14,7 +14,7 @@ import Testing
     }()
 
     @Test func headersAndDuplicatesAreCounted() {
-        let letter = Letter(padded, exchange: Exchange.deadLetters, routingKey: QueueName.requests)
+        let letter = Letter(padded, exchange: Exchange.deadLetters, routingKey: QueueName.intakeRequests)
         let messages = (0..<3).flatMap { _ in EncodedRecord(.letter(letter, isRedelivered: true)).messages }
         var state = StoreState()
         var applier = LogApplier()

@@ -104,11 +104,13 @@ import Testing
         arguments: ["", "bookings", "?"])
     func forgedOrigin(exchange: String) {
         let forged: AMQPTable = [
-            FailureHeader.queue: .text(QueueName.changes), FailureHeader.exchange: .text(""),
+            FailureHeader.queue: .text(QueueName.intakeChanges), FailureHeader.exchange: .text(""),
             FailureHeader.routingKey: .text("destination.set"), FailureHeader.letter: .text("0123456789abcdef"),
             "theirs": .bool(true),
         ]
-        for (queue, origin) in [(QueueName.requests, QueueName.requests), (QueueName.changes, "booking.request")] {
+        for (queue, origin) in [
+            (QueueName.intakeRequests, QueueName.intakeRequests), (QueueName.intakeChanges, "booking.request"),
+        ] {
             let headers = forged.merging(["x-death": death(queue: queue, exchange: exchange)]) { $1 }
             let delivery = arrived(headers, key: "booking.request")
             let letter = Letter(delivery.trusted, exchange: "dead-letters", routingKey: "booking.request")
@@ -123,8 +125,8 @@ import Testing
     @Test("the headers of retried messages, and of messages that Caramelo dead-lettered, are trusted")
     func trueOrigin() {
         let ours: AMQPTable = [FailureHeader.attempts: .int(2), FailureHeader.routingKey: .text("booking.request")]
-        let delayed = ours.merging(["x-death": death(queue: QueueName.requests, exchange: "")]) { $1 }
-        #expect(arrived(delayed, key: QueueName.requests).trusted.headers == delayed)
+        let delayed = ours.merging(["x-death": death(queue: QueueName.intakeRequests, exchange: "")]) { $1 }
+        #expect(arrived(delayed, key: QueueName.intakeRequests).trusted.headers == delayed)
         #expect(arrived(delayed, exchange: "", key: QueueName.deadLetters).trusted.headers == delayed)
         #expect(arrived(ours, key: "elsewhere").trusted.headers == ours)
     }

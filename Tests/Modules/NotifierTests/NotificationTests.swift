@@ -71,9 +71,9 @@ struct NotificationTests {
         let notifications = try notifications(server, intake: intake)
         var message = AMQPMessage(body: JSON.encode(confirmed(email: name + "@example.com")))
         message.headers[FailureHeader.attempts] = .int(3)
-        let neverRefused = OutgoingMessage(to: "", routingKey: QueueName.notifications, message: message).delivered
+        let neverRefused = OutgoingMessage(to: "", routingKey: QueueName.notifierSettled, message: message).delivered
         message.headers[FailureHeader.lastError] = .text(Deferral.server.error("550 No"))
-        let retry = OutgoingMessage(to: "", routingKey: QueueName.notifications, message: message).delivered
+        let retry = OutgoingMessage(to: "", routingKey: QueueName.notifierSettled, message: message).delivered
         #expect(summary(try await notifications.disposition(on: retry)) == "for days")
         _ = try await notifications.handle(["a", "b"].map { delivery(confirmed($0, email: $0 + "@example.com")) })
         #expect(summary(try await notifications.disposition(on: neverRefused)) == "for days")

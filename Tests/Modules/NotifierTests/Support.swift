@@ -48,7 +48,7 @@ func delivery(
         AMQPDelivery(
             channel: 1, tag: 1, isRedelivered: isRedelivered, exchange: Exchange.bookingNotifications,
             routingKey: routingKey, message: AMQPMessage(body: body)),
-        from: QueueName.notifications, epoch: 1)
+        from: QueueName.notifierSettled, epoch: 1)
 }
 
 /// 5 in the morning in Bogotá.

@@ -135,7 +135,7 @@ struct TripMailTests {
         intake.store(moved)
         let events = try await deliver(tripMail(family))
         #expect(events.map(\.message.body) == family.map { JSON.encode($0) })
-        #expect(try mails().isEmpty && events.allSatisfy { $0.routingKey == QueueName.notifications })
+        #expect(try mails().isEmpty && events.allSatisfy { $0.routingKey == QueueName.notifierSettled })
     }
 
     @Test(

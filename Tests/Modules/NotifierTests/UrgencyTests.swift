@@ -54,8 +54,8 @@ struct UrgencyTests {
             message: AMQPMessage(body: JSON.encode(event)))
         replica.backlog.recordMail()
         for ready in [1, 0] {
-            await replica.backlog.measure(RecordingBroker(backlogs: [QueueName.notifications: ready]))
-            let disposition = try await replica.handle(Delivery(welcome, from: QueueName.welcomes, epoch: 1))
+            await replica.backlog.measure(RecordingBroker(backlogs: [QueueName.notifierSettled: ready]))
+            let disposition = try await replica.handle(Delivery(welcome, from: QueueName.notifierWelcomes, epoch: 1))
             #expect(summary(disposition) == (ready > 0 ? "put back" : "done"))
             #expect(try server.report().mails.count == 1 - ready)
         }
@@ -85,7 +85,8 @@ struct UrgencyTests {
         let resend = AMQPDelivery(
             channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.main, routingKey: RoutingKey.mailRequested,
             message: AMQPMessage(body: JSON.encode(MailRequest(id: "again", booking: booked))))
-        let disposition = try await notifications(server).handle(Delivery(resend, from: QueueName.resends, epoch: 1))
+        let disposition = try await notifications(server).handle(
+            Delivery(resend, from: QueueName.notifierResends, epoch: 1))
         #expect(published(disposition).map(\.routingKey) == ["notifier.changed"])
     }
 }

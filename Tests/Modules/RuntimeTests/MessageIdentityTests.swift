@@ -15,7 +15,7 @@ struct MessageIdentityTests {
         var sample = SampleMessage("booking.change", json)
         sample.message.messageID = id
         sample.message.headers = headers
-        return StoredMessage(sample.delivery(from: QueueName.changes)).delivery(id: 1).message.messageID
+        return StoredMessage(sample.delivery(from: QueueName.intakeChanges)).delivery(id: 1).message.messageID
     }
 
     @Test(arguments: [

@@ -57,7 +57,7 @@ struct RepublishingTests {
             again.message.headers == [
                 "x-death": .array([]), FailureHeader.reason: .text("r"), FailureHeader.expiration: .text("7"),
             ])
-        #expect(delivery(message, from: QueueName.letterReplays, exchange: "").renewed.exchange == "")
+        #expect(delivery(message, from: QueueName.deadLetterReplays, exchange: "").renewed.exchange == "")
     }
 }
 
@@ -209,7 +209,7 @@ struct RetryScheduleTests {
                 channel: 2, tag: 1, isRedelivered: false, exchange: exchange, routingKey: queue, message: message)
             return Delivery(amqp, from: queue, epoch: 1)
         }
-        let replayed = delivery(in: QueueName.accepted)
+        let replayed = delivery(in: QueueName.pricingAccepted)
         let failed = replayed.retried("why", on: RetrySchedule(fast: false), by: "s")
         #expect(failed.exchange == Exchange.deadLetters)
         #expect(failed.message.headers[FailureHeader.attempts] == .int(3))
@@ -219,7 +219,7 @@ struct RetryScheduleTests {
         // The notice does not cause another notice.
         #expect(delivery(in: QueueName.deadLetters).replayNotice == nil)
         // The same headers from an external sender are ignored, and are removed when the message is republished.
-        let external = delivery(in: QueueName.accepted, exchange: "bookings")
+        let external = delivery(in: QueueName.pricingAccepted, exchange: "bookings")
         #expect(external.replayNotice == nil)
         let retried = external.retried("why", on: RetrySchedule(fast: false), by: "s")
         #expect(retried.exchange == "retry.1s")

@@ -39,7 +39,7 @@ struct RetryForDaysTests {
         let requeued = delivery([FailureHeader.attempts: .int(7)]).requeued
         #expect(requeued.exchange.isEmpty && requeued.routingKey == "work")
         #expect(requeued.message.headers[FailureHeader.attempts] == .int(7))
-        let queue = QueueName.notifications
+        let queue = QueueName.notifierSettled
         let quarantined = delivery([FailureHeader.starts: .int(2)], from: queue).requeued
         #expect(quarantined.routingKey == QueueName.quarantine(of: queue))
         #expect(quarantined.message.headers[FailureHeader.starts] == .int(2))

@@ -64,7 +64,8 @@ struct ValidationTests {
         var message = SampleMessage("booking.cancel", #"{"request_id": "a", "why": 1}"#)
         message.attempts = 1
         message.message.headers[FailureHeader.replay] = .text("r1")
-        let disposition = Disposition.reply(message.delivery(from: QueueName.aftersales), .failed(.flightDeparted))
+        let disposition = Disposition.reply(
+            message.delivery(from: QueueName.intakeAftersales), .failed(.flightDeparted))
         #expect(disposition.deadLetterReason == "flight_departed" && disposition.replies.count == 1)
     }
 

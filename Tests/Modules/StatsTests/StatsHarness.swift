@@ -39,7 +39,8 @@ struct StatsHarness {
     /// Counts messages as one batch.
     @discardableResult
     func count(_ batch: [SampleMessage]) async throws -> [Disposition] {
-        try await counting.events.handle(batch.enumerated().map { $1.delivery(from: QueueName.figures, place: $0 + 1) })
+        try await counting.events.handle(
+            batch.enumerated().map { $1.delivery(from: QueueName.statsSettled, place: $0 + 1) })
     }
 
     /// Delivers a checkpoint for these confirmed bookings, made an hour after the last one.
@@ -68,7 +69,7 @@ struct StatsHarness {
         -> RebuildRequest?
     {
         let message = SampleMessage(key, JSON.encode(checkpoint))
-        let disposition = try await counting.checkpoints.handle([message.delivery(from: QueueName.checkpoints)])[0]
+        let disposition = try await counting.checkpoints.handle([message.delivery(from: QueueName.statsCheckpoints)])[0]
         return try disposition.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
     }
 

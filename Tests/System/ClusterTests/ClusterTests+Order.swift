@@ -66,12 +66,12 @@ extension ClusterTests {
     /// Makes the node the leader of the aftersales queue, and waits until the transfer is complete.
     func moveLeader(to node: Int, _ system: TestSystem, _ cluster: Cluster) async throws {
         let transfer = """
-            {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"\(system.name)">>, queue, <<"\(QueueName.aftersales)">>)),
+            {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"\(system.name)">>, queue, <<"\(QueueName.intakeAftersales)">>)),
             Member = {element(1, amqqueue:get_pid(Queue)), node()},
             {ok, _, Leader} = ra:members(Member),
             already_leader = ra:transfer_leadership(Leader, Member).
             """
-        try await eventually("node \(node) leads \(QueueName.aftersales)") {
+        try await eventually("node \(node) leads \(QueueName.intakeAftersales)") {
             try await cluster.act("evaluate", node, transfer)
             return true
         }

@@ -31,7 +31,7 @@ extension TestSystem {
         // Cancellations have their own queue, and take effect after their requests.
         try await eventually("the cancellations are executed") {
             var raw = try RawChannel(amqpURL)
-            let waiting = try raw.counts(of: QueueName.aftersales)?.messages
+            let waiting = try raw.counts(of: QueueName.intakeAftersales)?.messages
             raw.close()
             return try await storedCommands() == 0 && waiting == 0
         }

@@ -65,7 +65,7 @@ final class DatabaseMemory: Sendable {
 
     private static func explain(_ error: AMQPError) -> DependencyUnavailable {
         let advice = [.server(403), .server(404)].contains(error.code) ? "; run `bookings broker setup`" : ""
-        let text = "cannot use the record of the database in \(QueueName.database): \(error)\(advice)"
+        let text = "cannot use the record of the database in \(QueueName.intakeDatabase): \(error)\(advice)"
         return DependencyUnavailable("RabbitMQ", AMQPError(error.code, text))
     }
 }

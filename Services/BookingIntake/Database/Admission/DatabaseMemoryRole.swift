@@ -26,7 +26,8 @@ struct DatabaseMemoryRole: ConnectionRole {
         try topology.declareOnce(on: &connection, channel: Self.channel)
         do {
             let arguments: AMQPTable = ["x-stream-offset": .text("first")]
-            try connection.consume(QueueName.database, prefetch: 1_000, channel: Self.channel, arguments: arguments)
+            try connection.consume(
+                QueueName.intakeDatabase, prefetch: 1_000, channel: Self.channel, arguments: arguments)
         } catch {
             // The broker refuses to read a damaged stream, and a stream without a member on this node.
             guard [.server(406), .server(541)].contains(error.code) else { throw error }
@@ -42,7 +43,8 @@ struct DatabaseMemoryRole: ConnectionRole {
 
     private func publish(_ body: [UInt8], on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.publish(
-            AMQPMessage(body: body), to: "", routingKey: QueueName.database, isMandatory: true, channel: Self.channel)
+            AMQPMessage(body: body), to: "", routingKey: QueueName.intakeDatabase, isMandatory: true,
+            channel: Self.channel)
     }
 
     mutating func receive(_ incoming: AMQPIncoming, on connection: inout AMQPConnection) throws(AMQPError) {

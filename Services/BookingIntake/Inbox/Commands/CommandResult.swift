@@ -131,7 +131,7 @@ extension CommandResult {
             let forwarded = OutgoingMessage.between(
                 services: RoutingKey.customerForgotten, erasure, causedBy: delivery, replyTo: replyTo)
             // The usual queue drops old messages, and only a sender that waits for a reply would notice.
-            let durable = OutgoingMessage(to: "", routingKey: QueueName.letterReplays, message: forwarded.message)
+            let durable = OutgoingMessage(to: "", routingKey: QueueName.deadLetterReplays, message: forwarded.message)
             messages.append(replyTo == nil && erasure.isPreview != true ? durable : forwarded)
         }
         return .done(messages, replies: replies)

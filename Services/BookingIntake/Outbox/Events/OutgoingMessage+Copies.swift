@@ -19,8 +19,8 @@ extension OutgoingMessage {
     /// still declare them.
     /// - Parameter needsMail: whether notifier gets a copy.
     func urgentCopies(along route: Route, needsMail: Bool) -> [OutgoingMessage] {
-        let otherQueues = route.queues.filter { ![QueueName.notifications, QueueName.changedBookings].contains($0) }
-        return ((needsMail ? [QueueName.urgentMails] : []) + otherQueues).map { copy(toQueue: $0) }
+        let otherQueues = route.queues.filter { ![QueueName.notifierSettled, QueueName.notifierChanged].contains($0) }
+        return ((needsMail ? [QueueName.notifierResends] : []) + otherQueues).map { copy(toQueue: $0) }
     }
 
     /// A copy of an outcome for the listeners of the exchange `booking_outcomes`. The broker permissions of earlier

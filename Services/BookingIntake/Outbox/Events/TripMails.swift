@@ -81,9 +81,9 @@ struct TripMails {
             let isUrgent =
                 mail.outcomes.contains(where: \.isCausedByAirline)
                 || mail.changes.contains { $0.reason.isCausedByAirline }
-            let usualQueue = first is BookingChanged ? QueueName.changedBookings : QueueName.notifications
+            let usualQueue = first is BookingChanged ? QueueName.notifierChanged : QueueName.notifierSettled
             let event = OutgoingMessage.event(first, causedBy: cause)
-            return event.copy(toQueue: isUrgent ? QueueName.urgentMails : usualQueue, body: mail.appended)
+            return event.copy(toQueue: isUrgent ? QueueName.notifierResends : usualQueue, body: mail.appended)
         }
     }
 

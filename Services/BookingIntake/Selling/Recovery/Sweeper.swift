@@ -32,7 +32,9 @@ actor Sweeper {
 
     private func republish(_ broker: any BackgroundBroker) async throws {
         // Bookings that wait behind a backlog are not stuck.
-        guard await broker.isIdle(QueueName.accepted), await broker.isIdle(QueueName.prices) else { return }
+        guard await broker.isIdle(QueueName.pricingAccepted), await broker.isIdle(QueueName.intakePriced) else {
+            return
+        }
         let pending = PendingBookings(database: outbox.database)
         lowest = try await pending.lowest(from: lowest)
         let gauge = Gauge(label: "caramelo.stuck_bookings")

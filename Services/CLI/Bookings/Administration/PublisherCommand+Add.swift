@@ -52,7 +52,7 @@ extension PublisherCommand {
         private func hasBookings() async -> Bool? {
             guard let client = admin.serviceClient() else { return nil }
             var answer: Answer<Report>?
-            if (try? await client.isConsumed(QueueName.forecasts, within: .zero)) == true {
+            if (try? await client.isConsumed(QueueName.statsForecasts, within: .zero)) == true {
                 answer = try? await client.ask(ReportQuery(), of: name, timeout: Self.timeout)
             }
             await client.close()

@@ -42,7 +42,7 @@ extension AdminOptions {
             try await client.connect(timeout: Self.termsTimeout, retries: false)
             result = await QueryClient(client, deadline: .now + Self.termsTimeout, scope: nil).ask(
                 PublishersQuery.routingKey, PublishersQuery(), as: PublisherList.self,
-                servedFrom: QueueName.aftersalesQueries)
+                servedFrom: QueueName.intakeAftersalesQueries)
         } catch {
             result = .failure(.unanswered(error))
         }

@@ -171,8 +171,9 @@ private struct LanePlanner {
     private static let queues: [String] = {
         let retrySchedule = RetrySchedule(fast: true)
         let commands = [
-            QueueName.requests, QueueName.groups, QueueName.records, QueueName.changes, QueueName.aftersales,
-            QueueName.mails, QueueName.resends, QueueName.refusedEvents, QueueName.holds,
+            QueueName.intakeRequests, QueueName.intakeGroups, QueueName.intakeRecords, QueueName.intakeChanges,
+            QueueName.intakeAftersales,
+            QueueName.intakeMails, QueueName.notifierResends, QueueName.intakeRefused, QueueName.intakeHolds,
         ]
         let kept =
             commands + commands.map(QueueName.quarantine) + retrySchedule.delays.prefix(3).map(\.name)

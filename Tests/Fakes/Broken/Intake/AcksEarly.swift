@@ -38,7 +38,7 @@ struct Subscription {
             queue, handlers: handlers, store: store, logins: logins, batchLimit: batchLimit, prefetch: prefetch,
             thread: thread,
             begin: begin)
-        guard queue == QueueName.requests else {
+        guard queue == QueueName.intakeRequests else {
             real = right
             return
         }

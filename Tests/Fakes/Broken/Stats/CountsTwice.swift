@@ -11,12 +11,12 @@ struct CountsTwice {
             let url = service.settings.text("REDIS_URL", default: "redis://127.0.0.1")
             let events = Events(redis: RedisConnection(address: try RedisAddress(url: url)))
             return ServicePlan([
-                Subscription(QueueName.figures) { batch in
+                Subscription(QueueName.statsSettled) { batch in
                     try await events.append(batch.map { String(decoding: $0.body, as: UTF8.self) })
                     return batch.map { _ in .done() }
                 },
-                Subscription(QueueName.checkpoints) { batch in batch.map { _ in .done() } },
-                Subscription(QueueName.reports) { batch in
+                Subscription(QueueName.statsCheckpoints) { batch in batch.map { _ in .done() } },
+                Subscription(QueueName.statsQueries) { batch in
                     let outcomes = try await events.outcomes()
                     return batch.map { delivery in
                         guard let query = try? ReportQuery.read(delivery.body) else { return .done() }

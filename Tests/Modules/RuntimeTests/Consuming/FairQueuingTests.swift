@@ -15,7 +15,7 @@ import Testing
             query.message.appID = name
             query.message.userID = login
             query.message.correlationID = "\(name)\(number)"
-            return query.delivery(from: QueueName.lists, place: number)
+            return query.delivery(from: QueueName.intakeLists, place: number)
         }
     }
 
@@ -50,9 +50,9 @@ import Testing
         let usesFairQueuing = { (queue: String, batch: Int) in
             Subscription(queue, batchLimit: batch) { _ in [] }.usesFairQueuing
         }
-        #expect(usesFairQueuing(QueueName.lists, 256) && usesFairQueuing(QueueName.reports, 256))
-        #expect(!usesFairQueuing(QueueName.requests, 256) && !usesFairQueuing(QueueName.letterOperations, 8))
-        #expect(!usesFairQueuing(QueueName.questions, 1))
+        #expect(usesFairQueuing(QueueName.intakeLists, 256) && usesFairQueuing(QueueName.statsQueries, 256))
+        #expect(!usesFairQueuing(QueueName.intakeRequests, 256) && !usesFairQueuing(QueueName.deadLetterOperations, 8))
+        #expect(!usesFairQueuing(QueueName.assistantQuestions, 1))
     }
 
     @Test("reading ahead stops at the count limit and at the size limit", arguments: [(2, 3_000), (65_536, 32)])
@@ -68,7 +68,7 @@ import Testing
 
     @Test("queries are acknowledged ahead once half of the prefetch is used, and not again when they are handled")
     func acknowledgements() {
-        let consumer = TestConsumer(queue: QueueName.lists)
+        let consumer = TestConsumer(queue: QueueName.intakeLists)
         consumer.start()
         consumer.deliver(15)
         #expect(consumer.handle(at: 3) == [] && consumer.machine.readAhead() == [])

@@ -99,7 +99,7 @@ import Testing
 
     @Test("keeps its queries, and always takes its share of the health queries")
     func queries() {
-        let consumer = started(TestConsumer(queue: QueueName.quotes), grade: 2)
+        let consumer = started(TestConsumer(queue: QueueName.pricingQuotes), grade: 2)
         consumer.deliver()
         #expect(adapt(consumer) == [.cancel, .subscribe(prefetch: 32, priority: lowered - 10)])
         #expect(adapt(started(TestConsumer(queue: QueueName.health(of: .pricing)), grade: 2)).isEmpty)

@@ -10,7 +10,7 @@ import Testing
         var sample = SampleMessage(key, [])
         sample.message.correlationID = name
         sample.message.priority = priority
-        return sample.delivery(from: QueueName.requests, place: 1)
+        return sample.delivery(from: QueueName.intakeRequests, place: 1)
     }
 
     private func handlingOrder(of deliveries: [Delivery]) async -> [String] {

@@ -26,7 +26,7 @@ private final class TestWorker: Sendable {
         let settings = try Settings(environment: { _ in nil })
         let service = ServiceContext(
             "tests", settings, PrometheusRegistry(), TracingSettings(settings, service: "tests"))
-        let broker = BrokerAccess([Subscription(QueueName.requests, handle: handle)], service: service)
+        let broker = BrokerAccess([Subscription(QueueName.intakeRequests, handle: handle)], service: service)
         let consumer = broker.consumers[0]
         let (confirmed, confirms) = AsyncStream<Void>.makeStream()
         let telemetry = QueueTelemetry(consumer.queue, consumer.buffer, consumer.workload, service.registry)
@@ -45,7 +45,7 @@ private final class TestWorker: Sendable {
     static func delivery(_ id: String, place: Int) -> Delivery {
         var sample = SampleMessage(RoutingKey.bookingRequest, "{}")
         sample.message.messageID = id
-        return sample.delivery(from: QueueName.requests, place: place)
+        return sample.delivery(from: QueueName.intakeRequests, place: place)
     }
 
     /// The ids of the messages that the worker has released for acknowledgement.

@@ -97,7 +97,7 @@ struct AftersalesTests {
             retry.appID = outcome.publisher
             retry.headers["caramelo-attempts"] = .int(1)
             retry.headers["caramelo-user-id"] = outcome.publisher.map(AMQPValue.text)
-            try channel.publish(retry, to: "", key: QueueName.requests)
+            try channel.publish(retry, to: "", key: QueueName.intakeRequests)
             var repeated = await stream.next()
             while let other = repeated, other.message.messageID != outcome.eventID { repeated = await stream.next() }
             #expect(repeated?.message.body == JSON.encode(outcome))

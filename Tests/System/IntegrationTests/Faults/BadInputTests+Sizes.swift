@@ -15,7 +15,7 @@ extension BadInputTests {
             for _ in 1...150 { try raw.publish(large, key: "booking.request") }
             let intake = try system.start("booking-intake")
             try await eventually("the prefetch is reduced") {
-                try await system.prefetches(of: QueueName.requests).contains { $0 < 32 }
+                try await system.prefetches(of: QueueName.intakeRequests).contains { $0 < 32 }
             }
             try await eventually("all messages are dead letters") {
                 let metrics = try await intake.get("metrics").body
@@ -27,7 +27,7 @@ extension BadInputTests {
             // take 330 MB.
             #expect(try #require(peak) < 270_000, "\(peak ?? 0) kB")
             try await eventually("the prefetch is restored") {
-                try await system.prefetches(of: QueueName.requests) == [32]
+                try await system.prefetches(of: QueueName.intakeRequests) == [32]
             }
         }
     }

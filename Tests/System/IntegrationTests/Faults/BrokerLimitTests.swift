@@ -83,7 +83,7 @@ struct BrokerLimitTests {
     @Test("a replica that cannot publish leaves its requests to another replica")
     func withdrawn() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
-            let id = try await connection("publish \(QueueName.requests)", of: system)
+            let id = try await connection("publish \(QueueName.intakeRequests)", of: system)
             try system.start("booking-intake")
             try await system.ready()
             let shop = try Shop(system)
@@ -91,13 +91,13 @@ struct BrokerLimitTests {
             try await system.broker("DELETE", "connections/\(id)")
             for number in 1...300 { try shop.request("b\(number)") }
             try await shop.wait("the replica stops consuming") {
-                try shop.counts(of: QueueName.requests)?.consumers == 1
+                try shop.counts(of: QueueName.intakeRequests)?.consumers == 1
             }
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 300 }
             #expect(try await shop.answers(to: [shop.command("cancel", "unknown")]).map(\.code) == [.notFound])
             try await system.broker("DELETE", "vhost-limits/\(system.name)/max-connections")
             try await shop.wait("the replica consumes again") {
-                try shop.counts(of: QueueName.requests)?.consumers == 2
+                try shop.counts(of: QueueName.intakeRequests)?.consumers == 2
             }
         }
     }
@@ -114,7 +114,7 @@ struct BrokerLimitTests {
             for id in ids { try await system.broker("DELETE", "connections/\(id)") }
             try await shop.wait("the replica stops consuming") {
                 let readiness = try await first.get("readyz").body
-                return [QueueName.requests, QueueName.aftersales].allSatisfy(readiness.contains)
+                return [QueueName.intakeRequests, QueueName.intakeAftersales].allSatisfy(readiness.contains)
             }
             try await expectRepliesToCommands(of: shop)
         }

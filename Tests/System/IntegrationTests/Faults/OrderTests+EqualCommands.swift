@@ -28,7 +28,9 @@ extension OrderTests {
             // Sends more messages than the prefetch. Once a message waits in the queue, the changes have been
             // delivered.
             for _ in 1...256 { try shop.command("comment", ids[0], ["text": "More"]) }
-            try await shop.wait("they are delivered") { try shop.counts(of: QueueName.aftersales)?.messages ?? 0 > 0 }
+            try await shop.wait("they are delivered") {
+                try shop.counts(of: QueueName.intakeAftersales)?.messages ?? 0 > 0
+            }
             try system.crash("booking-intake")
             try await shop.expectDone([last])
             #expect(try await system.bookings("flight_id = 'B'") == count)

@@ -7,7 +7,7 @@ extension OrderTests {
     private static let change = "booking.change.\(Shop.name)"
     /// The crash points on the paths that store and execute a change.
     private static let crashPoints =
-        ["received", "stored", "confirmed", "acked"].map { "\($0):\(QueueName.aftersales):\(change)" }
+        ["received", "stored", "confirmed", "acked"].map { "\($0):\(QueueName.intakeAftersales):\(change)" }
         + ["received", "stored", "published", "confirmed"].map { "\($0):inbox:\(change)" }
     /// The names recur, but no sequence directly follows itself. Without ids, the second half of A, B, A, B cannot be
     /// distinguished from a redelivery of the first half if the consumer dies between the two halves.

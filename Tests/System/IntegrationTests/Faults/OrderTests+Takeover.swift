@@ -18,7 +18,7 @@ extension OrderTests {
             let ids = (1...5).map { "b\($0)" }
             for id in ids { try shop.request(id) }
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == ids.count }
-            #expect(try shop.counts(of: QueueName.aftersales)?.consumers ?? 1 == 1)
+            #expect(try shop.counts(of: QueueName.intakeAftersales)?.consumers ?? 1 == 1)
 
             let names = (1...60).map { "Name \($0)" }
             for (number, name) in names.enumerated() {
@@ -40,7 +40,9 @@ extension OrderTests {
             if fault == .frozen {
                 // The replica resumes with commands in its socket that the other replica has already executed.
                 first.signal(SIGCONT)
-                try await shop.wait("it consumes again") { try shop.counts(of: QueueName.requests)?.consumers == 2 }
+                try await shop.wait("it consumes again") {
+                    try shop.counts(of: QueueName.intakeRequests)?.consumers == 2
+                }
             }
             for id in ids { try shop.rename(id, to: ["End"]) }
             for id in ids { try await shop.expectNames(of: id, names + ["End"]) }

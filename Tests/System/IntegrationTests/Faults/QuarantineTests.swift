@@ -55,7 +55,7 @@ struct QuarantineTests {
             try await eventually("the queues exist") { first.logged.contains(/connected broker.*=consume/) }
             first.signal(SIGKILL)
             await first.end()
-            let queue = QueueName.quarantine(of: QueueName.notifications)
+            let queue = QueueName.quarantine(of: QueueName.notifierSettled)
             var raw = try RawChannel(system.amqpURL)
             // The handler hangs on these messages, so each replica holds its batch until its watchdog ends it.
             let example = try Data(contentsOf: projectFile("Shared/AsyncAPI/examples/booking.confirmed.promotion.json"))

@@ -13,8 +13,8 @@ struct QueueIsolationTests {
     func start(fault: QueueFault) async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             await system.endServices()
-            let queues = [QueueName.replays, QueueName.changes, QueueName.lists]
-            try await system.with(fault, queues + [QueueName.quotes]) {
+            let queues = [QueueName.intakeReplays, QueueName.intakeChanges, QueueName.intakeLists]
+            try await system.with(fault, queues + [QueueName.pricingQuotes]) {
                 let intake = try system.start("booking-intake")
                 try system.start("pricing")
                 var raw = try RawChannel(system.amqpURL)
@@ -79,14 +79,14 @@ struct QueueIsolationTests {
             #expect(try await system.ask("booking.cancel.tests", #"{"request_id": "\#(id)"}"#).code == nil)
             let intake = try #require(system.replicas(of: "booking-intake").first)
             var tool = try RawChannel(system.amqpURL)
-            try tool.consume(QueueName.aftersales)
+            try tool.consume(QueueName.intakeAftersales)
             try await eventually("the metrics report the queue") {
                 try tool.hold()
-                return try await intake.isStalled(QueueName.aftersales)
+                return try await intake.isStalled(QueueName.intakeAftersales)
             }
             #expect(try await intake.get("readyz").body.contains("another program consumes the queue"))
             tool.close()
-            try await eventually("the stall ends") { try await !intake.isStalled(QueueName.aftersales) }
+            try await eventually("the stall ends") { try await !intake.isStalled(QueueName.intakeAftersales) }
         }
     }
 }

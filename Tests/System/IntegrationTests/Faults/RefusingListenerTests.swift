@@ -77,7 +77,9 @@ struct RefusingListenerTests {
                 #expect(try await shop.answers(to: [erasure]).map(\.code) == [nil])
             }
             try await shop.wait("four letters") {
-                let letters = try await system.deadLetters().filter { $0["queue"] as? String == QueueName.aftersales }
+                let letters = try await system.deadLetters().filter {
+                    $0["queue"] as? String == QueueName.intakeAftersales
+                }
                 return Set(letters.compactMap { $0["body"] as? String }).count == 4
             }
         }

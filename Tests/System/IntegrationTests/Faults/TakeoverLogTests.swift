@@ -25,10 +25,10 @@ struct TakeoverLogTests {
             let second = try system.start("pricing")
             first.signal(SIGKILL)
             try await eventually("all are confirmed") { try await system.bookings("status = 'pending'") == 0 }
-            try await eventually("it is logged") { !takeovers(of: QueueName.accepted, by: second).isEmpty }
+            try await eventually("it is logged") { !takeovers(of: QueueName.pricingAccepted, by: second).isEmpty }
             // The first booking's message may have been unacknowledged, too.
-            #expect((1...4).contains(takeovers(of: QueueName.accepted, by: second).reduce(0, +)))
-            #expect(takeovers(of: QueueName.accepted, by: first).isEmpty)
+            #expect((1...4).contains(takeovers(of: QueueName.pricingAccepted, by: second).reduce(0, +)))
+            #expect(takeovers(of: QueueName.pricingAccepted, by: first).isEmpty)
         }
     }
 
@@ -38,13 +38,13 @@ struct TakeoverLogTests {
             let first = system.replicas(of: "booking-intake")[0]
             try await eventually("it has the lease") {
                 first.logged.split(separator: "\n").contains {
-                    $0.contains("lease acquired") && $0.contains(QueueName.aftersales)
+                    $0.contains("lease acquired") && $0.contains(QueueName.intakeAftersales)
                 }
             }
             let second = try system.start("booking-intake")
             first.signal(SIGKILL)
-            try await eventually("it is logged") { !takeovers(of: QueueName.aftersales, by: second).isEmpty }
-            #expect(takeovers(of: QueueName.aftersales, by: second) == [0])
+            try await eventually("it is logged") { !takeovers(of: QueueName.intakeAftersales, by: second).isEmpty }
+            #expect(takeovers(of: QueueName.intakeAftersales, by: second) == [0])
         }
     }
 }

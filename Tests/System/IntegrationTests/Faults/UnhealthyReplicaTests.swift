@@ -33,7 +33,7 @@ struct UnhealthyReplicaTests {
             for number in 1...5 { try shop.request("b\(number)") }
             let cancellation = try shop.command("cancel", "unknown")
             try await shop.wait("it has noticed") { try await unhealthy.get("readyz").body.contains("PostgreSQL: ") }
-            #expect(try shop.counts(of: QueueName.requests)?.messages ?? 0 == 0)
+            #expect(try shop.counts(of: QueueName.intakeRequests)?.messages ?? 0 == 0)
 
             let healthy = try system.start("booking-intake")
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 5 }
@@ -61,7 +61,7 @@ struct UnhealthyReplicaTests {
             try system.start("stats")
             try await eventually("the events are given back") {
                 unhealthy.logged.split(separator: "\n").contains {
-                    $0.contains("messages given back") && $0.contains(QueueName.figures)
+                    $0.contains("messages given back") && $0.contains(QueueName.statsSettled)
                 }
             }
             address.setSilent(false)
@@ -79,7 +79,7 @@ struct UnhealthyReplicaTests {
             // These consumers stand for other replicas, each of which receives the request and withdraws.
             for _ in 1...3 {
                 var other = try RawChannel(system.amqpURL)
-                try other.consume(QueueName.requests)
+                try other.consume(QueueName.intakeRequests)
                 try other.holdNext()
                 other.close()
             }
@@ -115,12 +115,12 @@ struct UnhealthyReplicaTests {
             let intake = try system.start("booking-intake")
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 500 }
             try await shop.wait("the window is small") {
-                try await system.prefetches(of: QueueName.requests) == [32]
+                try await system.prefetches(of: QueueName.intakeRequests) == [32]
             }
             intake.signal(SIGSTOP)
             for number in 1...200 { try shop.request("b\(number)") }
             try await shop.wait("the others wait in the queue") {
-                try shop.counts(of: QueueName.requests)?.messages ?? 0 >= 200 - 32
+                try shop.counts(of: QueueName.intakeRequests)?.messages ?? 0 >= 200 - 32
             }
             intake.signal(SIGCONT)
             // The backlog makes the prefetch grow. If a second consumer appeared, it would be a cancelled consumer that
@@ -128,7 +128,7 @@ struct UnhealthyReplicaTests {
             var counts = (messages: Int.max, consumers: 0)
             let deadline = ContinuousClock.now + .hang
             while counts.messages > 0, counts.consumers < 2, .now < deadline {
-                counts = try #require(try shop.counts(of: QueueName.requests))
+                counts = try #require(try shop.counts(of: QueueName.intakeRequests))
             }
             #expect(counts.consumers < 2)
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 700 }

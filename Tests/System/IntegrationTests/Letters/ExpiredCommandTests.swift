@@ -22,7 +22,7 @@ struct ExpiredCommandTests {
     func everyCommand() async throws {
         var queues: [String: String] = [:]
         for route in RouteTable.all where route.kind == .command && !route.senders.isEmpty {
-            queues[route.key] = route.queues.first { $0 != QueueName.letterOperations }
+            queues[route.key] = route.queues.first { $0 != QueueName.deadLetterOperations }
             queues[route.key + ".shop-7"] = route.named?.queue
         }
         try await TestSystem.with(["dead-letter"], hasBrokerUsers: true) { [queues] system in

@@ -52,8 +52,8 @@ struct BadNotifierTests {
             let refused = try await causeMail(system)
             var (busy, idle) = (servers[0], servers[1])
             try await sell(system, until: "a replica fails") {
-                if try await replicas[0].isStalled(QueueName.notifications) { return true }
-                guard try await replicas[1].isStalled(QueueName.notifications) else { return false }
+                if try await replicas[0].isStalled(QueueName.notifierSettled) { return true }
+                guard try await replicas[1].isStalled(QueueName.notifierSettled) else { return false }
                 swap(&busy, &idle)
                 return true
             }

@@ -15,7 +15,7 @@ struct BadReplicaTests {
             try await shop.expectDone(shop.rename("b", to: ["Ana 0"]))
             try system.start("booking-intake")
             try await system.ready()
-            let term = "SELECT term FROM leases WHERE queue = '\(QueueName.aftersales)'"
+            let term = "SELECT term FROM leases WHERE queue = '\(QueueName.intakeAftersales)'"
             let firstTerm = try await system.stored(term)
 
             var names = ["Ana 0"]

@@ -80,7 +80,7 @@ struct OtherDatabaseTests {
     func lostRecord() async throws {
         try await TestSystem.with(hasBrokerUsers: false, isLong: true) { system in
             try await withDatabase(beside: system, isCopy: true) { url in
-                try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.database)")
+                try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.intakeDatabase)")
                 try await OperatorShell(system).type(#"psql "$DATABASE_URL" -c 'VACUUM FULL'"#)
                 let stray = try system.start("booking-intake", environment: ["DATABASE_URL": url])
                 try await expectRefusal(of: stray, because: "is a copy")

@@ -82,7 +82,7 @@ struct ServerListTests {
 
             restarted.signal(SIGKILL)
             await restarted.end()
-            try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.database)")
+            try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.intakeDatabase)")
             try await system.declareTopology()
             try await expectRefusal(of: try setup.start(), "several writable servers")
         }

@@ -34,7 +34,7 @@ struct FairQueuingTests {
             search.replyTo = "answers"
             try raw.publish(search, to: "bookings", key: "query.flights")
         }
-        _ = try raw.counts(of: QueueName.lists)
+        _ = try raw.counts(of: QueueName.intakeLists)
     }
 
     @Test("do not make another publisher's search wait for the whole backlog")
@@ -64,7 +64,7 @@ struct FairQueuingTests {
             let intake = system.replicas(of: "booking-intake")[0]
             intake.signal(SIGTERM)
             #expect(await intake.end() == 0)
-            try raw.consume(QueueName.lists)
+            try raw.consume(QueueName.intakeLists)
             while answered.count <= Self.backlog {
                 answered.insert(try #require(try raw.take(1).first?.message.correlationID))
             }

@@ -10,7 +10,7 @@ struct MissingQueueTests {
     @Test("does not stop the work that does not need the queue")
     func unrelatedWork() async throws {
         try await TestSystem.with([], hasBrokerUsers: true) { system in
-            for queue in [QueueName.questions, "pricing.health"] {
+            for queue in [QueueName.assistantQuestions, "pricing.health"] {
                 try await system.broker("DELETE", "queues/\(system.name)/\(queue)")
             }
             for service in TestSystem.services { try system.start(service) }
@@ -19,7 +19,7 @@ struct MissingQueueTests {
                 let report = try await system.health()
                 return report.isWell && report.text.contains("topology_missing")
             }
-            for queue in [QueueName.quotes, QueueName.changes] {
+            for queue in [QueueName.pricingQuotes, QueueName.intakeChanges] {
                 try await system.broker("DELETE", "queues/\(system.name)/\(queue)")
             }
             try await eventually("health names the queues") {
@@ -36,11 +36,11 @@ struct MissingQueueTests {
     func sharedEvents() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: true) { system in
             let intake = try #require(system.replicas(of: "booking-intake").first)
-            try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.candies)")
+            try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.candyConfirmed)")
             try await eventually("booking-intake has noticed") { intake.logged.contains("incomplete topology") }
             try await system.client.publish(ClientMessage("booking.request", SampleRequest().body), timeout: .hang)
             try await eventually("the confirmation waits") {
-                try await intake.get("readyz").body.contains("publishing to \(QueueName.candies)")
+                try await intake.get("readyz").body.contains("publishing to \(QueueName.candyConfirmed)")
             }
             // Freeze the service while the definitions are imported, so that it never sees the queue without its
             // bindings.

@@ -100,7 +100,7 @@ extension OrderTests {
             for replica in [first, second] { replica.signal(SIGSTOP) }
             for number in 1...40 { try shop.request("b\(number)") }
             let cancellations = try ["b1", "b40"].map { try shop.command("cancel", $0) }
-            try await shop.wait("all are delivered") { try shop.counts(of: QueueName.requests)?.messages == 0 }
+            try await shop.wait("all are delivered") { try shop.counts(of: QueueName.intakeRequests)?.messages == 0 }
             first.signal(SIGCONT)
             try await outlastGracePeriod(shop, system)
             second.signal(SIGCONT)
@@ -113,7 +113,7 @@ extension OrderTests {
         try await TestSystem.with(["pricing"], hasBrokerUsers: false) { system in
             let shop = try Shop(system)
             var holder = try RawChannel(system.amqpURL)
-            try holder.consume(QueueName.requests)
+            try holder.consume(QueueName.intakeRequests)
             try shop.request("b")
             try holder.holdNext()
             let cancellation = try shop.command("cancel", "b")
@@ -148,7 +148,7 @@ extension OrderTests {
             try await shop.wait("a dead letter") { try await !system.deadLetters().isEmpty }
             let letters = try await system.deadLetters()
             #expect(letters.map { $0["reason"] as? String } == ["not_found"])
-            #expect(letters.first?["queue"] as? String == QueueName.aftersales)
+            #expect(letters.first?["queue"] as? String == QueueName.intakeAftersales)
             #expect(letters.first?["body"] as? String == #"{"request_id": "unanswered"}"#)
             try await shop.wait("nothing stays stored") { try await system.storedCommands() == 0 }
         }
@@ -181,11 +181,13 @@ extension OrderTests {
     /// Starts a second replica after the first one has become the consumer of commands.
     func startStandby(_ shop: Shop, _ system: TestSystem) async throws -> ServiceProcess {
         try await shop.wait("the first replica consumes") {
-            try [QueueName.aftersales, QueueName.requests].allSatisfy { try shop.counts(of: $0)?.consumers == 1 }
+            try [QueueName.intakeAftersales, QueueName.intakeRequests].allSatisfy {
+                try shop.counts(of: $0)?.consumers == 1
+            }
         }
         let second = try system.start("booking-intake")
         try await shop.wait("the second one consumes requests") {
-            try shop.counts(of: QueueName.requests)?.consumers == 2
+            try shop.counts(of: QueueName.intakeRequests)?.consumers == 2
         }
         return second
     }

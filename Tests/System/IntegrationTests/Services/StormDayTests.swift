@@ -106,7 +106,7 @@ struct StormDayTests {
             await system.replicas(of: "dead-letter")[0].end()
             let shop = try Shop(system, .bare)
             try shop.send("customer.forget", #"{"email": "berta@example.com", "force": true}"#)
-            try await shop.wait("the purge waits") { try shop.counts(of: QueueName.letterReplays)?.messages == 1 }
+            try await shop.wait("the purge waits") { try shop.counts(of: QueueName.deadLetterReplays)?.messages == 1 }
             try system.start("dead-letter")
             try await eventually("the letters are purged") { try await system.deadLetters().isEmpty }
         }

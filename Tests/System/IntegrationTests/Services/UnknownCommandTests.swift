@@ -10,7 +10,7 @@ struct UnknownCommandTests {
     func waits() async throws {
         let services = ["booking-intake", "pricing", "dead-letter"]
         try await TestSystem.with(services, hasBrokerUsers: false, isLong: true) { system in
-            let queues = [QueueName.aftersales, QueueName.requests]
+            let queues = [QueueName.intakeAftersales, QueueName.intakeRequests]
             for queue in queues {
                 let binding = #"{"routing_key": "booking.upgrade"}"#
                 try await system.broker("POST", "bindings/\(system.name)/e/bookings/q/\(queue)", binding)

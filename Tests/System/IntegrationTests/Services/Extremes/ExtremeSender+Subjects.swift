@@ -97,10 +97,11 @@ extension ExtremeSender {
         var raw = try RawChannel(system.amqpURL)
         for reason in reasons {
             let headers: AMQPTable = [
-                "caramelo-queue": .text(QueueName.requests), "caramelo-reason": .text(reason),
+                "caramelo-queue": .text(QueueName.intakeRequests), "caramelo-reason": .text(reason),
                 "caramelo-exchange": .text(Exchange.bookings), "caramelo-routing-key": .text("booking.request"),
             ]
-            try raw.publish(SampleRequest().body, to: Exchange.deadLetters, key: QueueName.requests, headers: headers)
+            try raw.publish(
+                SampleRequest().body, to: Exchange.deadLetters, key: QueueName.intakeRequests, headers: headers)
         }
         var letters: [[String: Any]] = []
         try await wait("the letters are stored") {

@@ -86,7 +86,7 @@ struct ExtremeSender {
 }
 
 extension Route {
-    var isAboutDeadLetters: Bool { queues == [QueueName.letterOperations] }
+    var isAboutDeadLetters: Bool { queues == [QueueName.deadLetterOperations] }
 
     /// Whether booking-intake handles the route, or has the data for the reply.
     var needsIntake: Bool { kind == .query ? !isAboutDeadLetters : queues.contains { $0.hasPrefix("booking-intake.") } }
