@@ -6,6 +6,11 @@ public struct SalesQuery: TableMessage {
     public var from: Day?
     /// The last day of the range that begins with ``from``. This day is included.
     public var to: Day?
+    /// Selects the bookings whose current flight departs on this day or later, in the time zone of its origin. Set it
+    /// together with ``departsTo``, or leave both nil.
+    public var departsFrom: Day?
+    /// The last day of the range that begins with ``departsFrom``. This day is included.
+    public var departsTo: Day?
     /// Selects the bookings of this publisher; nil selects all. A publisher name in the routing key overrides it.
     public var publisher: String?
     /// Selects the bookings to this destination; nil selects all except the test destinations.
@@ -26,8 +31,12 @@ public struct SalesQuery: TableMessage {
     /// The days from ``from`` to ``to``; nil if either is nil, or if they are in the wrong order.
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
+    /// The days from ``departsFrom`` to ``departsTo``; nil if either is nil, or if they are in the wrong order.
+    public var departureDays: ClosedRange<Day>? { Day.range(departsFrom, departsTo) }
+
     package static let fields = [
         MessageField(from: \Self.from, to: \.to),
+        MessageField(prefix: "departs_", from: \Self.departsFrom, to: \.departsTo),
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField("after", \Self.after, LedgerCursor.rule),

@@ -84,17 +84,18 @@ struct Fields {
     /// Whether a field has no problem so far.
     func isValid(_ field: String) -> Bool { !problems.contains { $0.field == field } }
 
-    /// Reads the fields `from` and `to`, which must be given together. Returns nil if they are absent or invalid.
-    mutating func days() -> ClosedRange<Day>? {
-        let from = optional("from", Rules.day)
-        let to = optional("to", Rules.day)
-        guard isValid("from"), isValid("to") else { return nil }
+    /// Reads the first and the last day of a range, which must be given together. Returns nil if they are absent or
+    /// invalid.
+    mutating func days(from first: String, to last: String) -> ClosedRange<Day>? {
+        let from = optional(first, Rules.day)
+        let to = optional(last, Rules.day)
+        guard isValid(first), isValid(last) else { return nil }
         switch (from, to) {
         case (nil, nil): return nil
-        case (nil, _): report("from", "is missing: from and to must be given together", .missing)
-        case (_, nil): report("to", "is missing: from and to must be given together", .missing)
+        case (nil, _): report(first, "is missing: \(first) and \(last) must be given together", .missing)
+        case (_, nil): report(last, "is missing: \(first) and \(last) must be given together", .missing)
         case (let from?, let to?) where from <= to: return from...to
-        default: report("to", "must not be before from", .outOfRange)
+        default: report(last, "must not be before \(first)", .outOfRange)
         }
         return nil
     }

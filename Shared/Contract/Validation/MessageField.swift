@@ -181,18 +181,20 @@ package struct MessageField<Message>: Sendable {
     }
 
     /// The range of days in the fields `from` and `to`, which must be given together.
-    init(from: Property<Day?>, to: Property<Day?>) {
-        name = "from"
-        pairedName = "to"
+    /// - Parameter prefix: precedes both names.
+    init(prefix: String = "", from: Property<Day?>, to: Property<Day?>) {
+        let (first, last) = (prefix + "from", prefix + "to")
+        name = first
+        pairedName = last
         property = from
         read = {
-            let days = $0.days()
+            let days = $0.days(from: first, to: last)
             $1[keyPath: from] = days?.lowerBound
             $1[keyPath: to] = days?.upperBound
         }
         write = {
-            if let day = $0[keyPath: from] { try $1.write(day, as: "from") }
-            if let day = $0[keyPath: to] { try $1.write(day, as: "to") }
+            if let day = $0[keyPath: from] { try $1.write(day, as: first) }
+            if let day = $0[keyPath: to] { try $1.write(day, as: last) }
         }
         comparisonText = { Day.range($0[keyPath: from], $0[keyPath: to])?.description }
     }
