@@ -55,8 +55,8 @@ package struct Route: Sendable {
     /// The type that the route's handler receives.
     package let type: any Sendable.Type
     package let queues: [String]
-    /// The queue to which earlier releases bound ``key``. It still accepts the message, which may wait there or be
-    /// replayed to it.
+    /// The queue to which an upgraded broker may still bind ``key``. It accepts the message, which may also wait there
+    /// or be replayed to it.
     package let formerQueue: String?
     /// The users that may publish with ``key``; empty for events and for the messages between services.
     package let senders: [Sender]

@@ -233,6 +233,16 @@ import Glibc
         try check("binding '\(queue)' to '\(exchange)' by '\(routingKey)'")
     }
 
+    /// Removes a binding. It is no error if the binding does not exist.
+    package mutating func unbind(
+        queue: String, from exchange: String, routingKey: String, channel: UInt16
+    ) throws(AMQPError) {
+        arena.recycle()
+        unsafe amqp_queue_unbind(
+            state, channel, arena.bytes(queue), arena.bytes(exchange), arena.bytes(routingKey), amqp_empty_table)
+        try check("unbinding '\(queue)' from '\(exchange)' by '\(routingKey)'")
+    }
+
     package mutating func bind(
         exchange: String, to source: String, routingKey: String, channel: UInt16
     ) throws(AMQPError) {

@@ -57,7 +57,7 @@ package struct TopologyDeclaration: Sendable {
     ///   not compared in a check.
     package func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         if topology.isOperators { return try checkAll(on: &connection) }
-        try MovedBindings.markNewInstallation(on: &connection, channel: channel)
+        try connection.declareExchange(MovedBindings.marker, type: "fanout", channel: channel)
         for part in parts { try declare(part, on: &connection, channel: channel) }
     }
 
@@ -83,7 +83,7 @@ package struct TopologyDeclaration: Sendable {
     /// messages.
     static let channel: UInt16 = 59
     /// The channel for the full check. It is separate, because the broker closes it each time access is refused.
-    static let checkChannel: UInt16 = 60
+    private static let checkChannel: UInt16 = 60
 
     /// Checks all parts that the broker user may inspect. From RabbitMQ 4.2.7 and 4.3.1 on, a user may inspect only the
     /// parts on which it has a permission.
@@ -145,13 +145,16 @@ package struct TopologyDeclaration: Sendable {
             try connection.declareQueueWithoutCounts(
                 queue.name, isPassive: isPassive, arguments: queue.arguments.mapValues(\.amqp), channel: channel)
         case .binding(let binding):
-            let name = try MovedBindings.queue(of: binding, on: &connection)
+            let name = binding.destination
             let source = binding.exchange
             let key = binding.routingKey
             if binding.isToExchange {
                 try connection.bind(exchange: name, to: source, routingKey: key, channel: channel)
             } else {
                 try connection.bind(queue: name, to: source, routingKey: key, channel: channel)
+            }
+            if let former = MovedBindings.formerQueue(of: key, on: source) {
+                try connection.unbind(queue: former, from: source, routingKey: key, channel: channel)
             }
         }
     }

@@ -14,8 +14,8 @@
 #include <string.h>
 
 // amqp_login is variadic, which Swift cannot call. The client properties tell the broker that we understand
-// connection.blocked: without that capability a memory or disk alarm would be invisible to us. By the property
-// `caramelo_bindings`, `bookings broker setup` tells this release's connections from those of 1.4.
+// connection.blocked: without that capability a memory or disk alarm would be invisible to us. Without the property
+// `caramelo_bindings`, `bookings broker setup` of 2.0 would keep the former bindings.
 static inline amqp_rpc_reply_t caramelo_amqp_login(
     amqp_connection_state_t state, const char *vhost, int frame_max, int heartbeat, const char *product,
     const char *user, const char *password) {
