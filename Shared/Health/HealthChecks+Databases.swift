@@ -4,8 +4,8 @@ import CarameloContract
 extension HealthChecks {
     var databaseFindings: [Finding] { [differentDatabases, sharedDatabase].compactMap(\.self) }
 
-    /// A replica of 1.4 does not know the installation's database, and so can work with another one. A replica that cannot use its database may still report
-    /// the id from before a restart of the server.
+    /// Checks the admission of databases independently. A replica that cannot use its database is left out, because it
+    /// may still report the id from before a restart of the server.
     var differentDatabases: Finding? {
         let working = replies.started(.bookingIntake).filter { $0.serverError == nil }.compactMap(\.replica)
         guard Set(working.compactMap(\.database?.id)).count > 1 else { return nil }

@@ -19,8 +19,8 @@ extension HealthChecks {
         let leaving = all.filter(\.leavesMails)
         let logging = all.filter { $0.hasMailServer == false && !$0.leavesMails }
         let discards = localized(
-            "and logs mails instead of sending them (MAIL_WITHOUT_SERVER=log, or release 1.4), unlike other replicas",
-            "y registra los correos en vez de enviarlos (MAIL_WITHOUT_SERVER=log, o versión 1.4), a diferencia de otras"
+            "and logs mails instead of sending them (MAIL_WITHOUT_SERVER=log), unlike other replicas",
+            "y registra los correos en vez de enviarlos (MAIL_WITHOUT_SERVER=log), a diferencia de otras"
         )
         let leaves = localized("so only the other replicas take mails", "así que solo las otras réplicas toman correos")
         return [

@@ -35,7 +35,7 @@ public struct BookingGroup: Encodable, Sendable, Equatable {
         return BookingGroup(groupID: groupID ?? "", requests: requests, problems: unknown)
     }
 
-    /// A stable hash of the requests and their order. Releases up to 0.4 recognise a duplicate group by this hash.
+    /// A stable hash of the requests and their order.
     public var contentHash: Int {
         var hash = ContentHash()
         for request in requests {
@@ -66,7 +66,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
     public struct Line: Codable, Sendable, Equatable {
         /// The request id, which identifies the booking in commands and queries.
         public let requestID: String
-        /// The number that Caramelo has assigned to the booking; nil in the replies of releases up to 0.5.
+        /// The number that Caramelo has assigned to the booking.
         public package(set) var bookingNumber: Int?
         /// The booking's current status.
         public let status: BookingLine.Status
@@ -101,8 +101,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
     /// The id of the group, as in the command.
     public let groupID: String
-    /// The publisher that owns the bookings, which is `unknown` if the command named none. Nil in the replies of
-    /// releases up to 1.2.
+    /// The publisher that owns the bookings, which is `unknown` if the command named none.
     public package(set) var publisher: String?
     /// The bookings, in the order of the requests.
     public let bookings: [Line]

@@ -19,8 +19,8 @@ extension LetterOperation {
         case .show: return ["id"]
         case .export: return selection + ["after", "skip"]
         case .replay: return selection + author + ["pace", "rate", "most_failures", "dry_run"]
-        // `dead-letter` 1.4 sends these operations with the author and the end time of its selection.
-        case .replays, .pause, .resume: return author + ["replay", "until"]
+        case .replays: return ["replay"]
+        case .pause, .resume: return author + ["replay"]
         case .edit where question.change.isEmpty: return author + change + ["id", "body", "body_base64", "anyway"]
         case .edit: return selection + author + change + ["after", "dry_run", "anyway"]
         case .discard: return selection + author + ["purge"]

@@ -86,9 +86,9 @@ package struct FiguresCheckpoint: Codable, Sendable, Equatable {
     package var gaps: [NumberGap]?
     /// The time at which booking-intake last detected that PostgreSQL had reverted to an earlier state.
     package var wentBackAt: Timestamp?
-    /// The database's currency; nil if a release up to 0.5 has created or forwarded the checkpoint.
+    /// The database's currency; nil in a waiting checkpoint of a release up to 0.5.
     package var currency: String?
-    /// The latest outcomes and cancellations; nil if there are none, and in the checkpoints of release 1.2.
+    /// The latest outcomes and cancellations; nil if there are none, or a waiting checkpoint predates them.
     package var recent: RecentOutcomes?
 
     /// Creates a checkpoint without an age limit for candies.

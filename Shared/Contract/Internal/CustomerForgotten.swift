@@ -21,7 +21,7 @@ package struct CustomerForgotten: Codable, Sendable, Equatable {
     package var erasedBefore: [String]?
     /// The addresses that the erased bookings have had.
     package var addresses: [AddressHash]?
-    /// The sender of the command; nil if release 1.4 has executed it, in which case no dead letter is purged.
+    /// The sender of the command; nil in a waiting message of release 1.4, for which no dead letter is purged.
     package var by: String?
     package var isPreview: Bool?
     /// Whether the ``upcoming`` bookings were erased too.

@@ -38,9 +38,9 @@ package struct RouteRevenue: Codable, Sendable, Equatable {
     package let refunds: Int
     package let sold: Int
     package let refunded: Int
-    /// The share of `refunds` that belongs to exchanges; nil in the replies of release 0.6.
+    /// The share of `refunds` that belongs to exchanges.
     package var exchanges: Int?
-    /// The share of `refunded` that belongs to exchanges; nil in the replies of release 0.6.
+    /// The share of `refunded` that belongs to exchanges.
     package var exchanged: Int?
 
     package init(origin: String?, destination: String, sales: Int, refunds: Int, sold: Int, refunded: Int) {

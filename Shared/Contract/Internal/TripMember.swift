@@ -39,7 +39,7 @@ package struct TripMember: Codable, Sendable, Equatable {
 
     package let requestID: String
     package var state: State
-    /// The booking's ``BookingOutcome/version``; nil while the booking is pending, and in the replies of release 0.5.
+    /// The booking's ``BookingOutcome/version``; nil while the booking is pending.
     package var version: String?
     /// Nil if the transaction has not affected the booking.
     package var notice: Notice?

@@ -52,8 +52,7 @@ public struct AskAnswer: Codable, Sendable, Equatable {
     /// What interpreted the question and wrote the answer: `rules` for the built-in rules, or `model` for a language
     /// model.
     public let by: String
-    /// The question as the assistant understood it. Show this text with the answer. Nil in the replies of releases up
-    /// to 0.3.
+    /// The question as the assistant understood it. Show this text with the answer.
     public let understood: String?
 
     /// Creates a reply in which ``understood`` is nil.

@@ -26,7 +26,7 @@ public struct Flight: Codable, Sendable, Equatable {
     public let seats: Int
     /// The number of seats that confirmed and pending bookings have taken.
     public let seatsTaken: Int
-    /// The flight's state; nil in the replies of releases up to 0.3.
+    /// The flight's state.
     public private(set) var status: Status?
     /// The place of departure in Unicode NFC; nil if the flight has no origin.
     public var origin: String?
@@ -40,9 +40,9 @@ public struct Flight: Codable, Sendable, Equatable {
     public var petTax: Int?
     /// The time at which the sale ends; nil if it ends at departure.
     public var saleEndsAt: Timestamp?
-    /// The number of unused seats in valid holds; nil in the replies of releases up to 0.4.
+    /// The number of unused seats in valid holds.
     public var seatsHeld: Int?
-    /// The number of seats that are neither taken nor held; nil in the replies of releases up to 0.4.
+    /// The number of seats that are neither taken nor held.
     public var seatsFree: Int?
     /// The present price of one seat without pet and promotion, in minor units; nil if the flight has no price yet.
     public var totalPrice: Int?

@@ -193,8 +193,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let address: String
         /// Differs between a database and every copy of it, and changes when the server restarts.
         package let id: String
-        /// The time of the latest heartbeat in the database, without which release 1.4 cannot read the reply.
-        package let heartbeat: Timestamp
+        /// The time of the latest heartbeat in the database, without which release 2.0 cannot read the reply.
+        package let heartbeat: Timestamp?
 
         /// The command that a replica names when it refuses its database.
         package static let adoptionCommand = "booking-intake --adopt-database"

@@ -174,11 +174,10 @@ public struct DestinationList: Codable, Sendable, Equatable {
     /// The cursor of the next page. Repeat the query with this value in `after`. Nil on the last page, and if the query
     /// asked for all destinations.
     public let next: String?
-    /// The ISO 4217 code of the installation's currency; nil in the replies of releases up to 0.5.
+    /// The ISO 4217 code of the installation's currency.
     public var currency: String?
     /// The installation's `REPORT_TIME_ZONE`, which also applies to origins and destinations without a time zone. It is
-    /// nil if an installation in another currency than `COP` has not chosen a zone, and in the replies of releases up
-    /// to 0.5.
+    /// nil if an installation in another currency than `COP` has not chosen a zone.
     public var timeZone: String?
 
     /// Creates a reply without a currency and a time zone. Omit `next` for the last page.

@@ -131,7 +131,7 @@ package struct QuoteFared: Codable, Sendable, Equatable {
     package let tax: Int
     /// The destination's pet tax in minor units, even if ``hasPet`` is false.
     package let petTax: Int
-    /// The ISO 4217 code of the amounts' currency; nil if a release up to 0.5 has sent the message.
+    /// The ISO 4217 code of the amounts' currency.
     package let currency: String?
 
     /// Combines a query with the current fare and taxes of its destination.

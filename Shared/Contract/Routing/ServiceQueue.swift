@@ -76,7 +76,7 @@ package struct ServiceQueue: Sendable {
             QueueName.notifierWelcomes, .guarded,
             """
             Welcome mails, which notifier moves here to send them last. The queue has no bindings. The broker moves \
-            expired messages back to `notifier.settled`, so that they are also sent after a rollback to 0.4.
+            expired messages back to `notifier.settled`.
             """),
         ServiceQueue(QueueName.deadLetters, .unguarded, "Dead letters that are waiting to be stored."),
         ServiceQueue(

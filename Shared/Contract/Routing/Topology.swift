@@ -84,8 +84,8 @@ package struct Topology: Sendable {
             DeclaredQueue(name: $0, arguments: quorum.merging(["x-message-ttl": .int(queryTimeToLive)]) { $1 })
         }
 
-    /// notifier 0.4 does not consume the queue of welcome mails. So that a rollback loses none, the broker moves them
-    /// to `notifier.settled` after an hour.
+    /// The broker moves welcome mails to `notifier.settled` after an hour. Existing queues have these arguments, which
+    /// cannot be changed.
     private static let welcomeArguments = forwarding(after: 3_600_000)
         .merging(["x-dead-letter-routing-key": .text(QueueName.notifierSettled)]) { $1 }
 

@@ -2,7 +2,7 @@
 package struct Currency: Sendable, Hashable, CustomStringConvertible {
     /// The environment variable that names the currency of all services.
     package static let variable = "CURRENCY"
-    /// Colombian pesos: the default, and the currency of everything that releases up to 0.5 have stored or sent.
+    /// Colombian pesos: the default, and the currency of everything that releases up to 0.5 have stored or queued.
     package static let cop = Currency(known: Contract.currency)
 
     /// The ISO 4217 code.
@@ -14,8 +14,8 @@ package struct Currency: Sendable, Hashable, CustomStringConvertible {
         self.code = code
     }
 
-    /// Creates the currency that a message names, without validation. Nil means Colombian pesos, because a message
-    /// without a currency comes from a release up to 0.5.
+    /// Creates the currency that a message names, without validation. Nil means Colombian pesos, because a stored
+    /// or waiting message without a currency comes from a release up to 0.5.
     package init(known code: String?) { self.code = code ?? Contract.currency }
 
     package var description: String { code }

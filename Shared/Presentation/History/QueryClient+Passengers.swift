@@ -21,9 +21,7 @@ extension QueryClient {
         outOfOrder.outOfOrder = true
         unreached.mailFailed = true
         guard let first = await passengers(outOfOrder), let second = await passengers(unreached) else { return nil }
-        // Release 1.4 ignores the filters.
-        let all = first.filter { $0.outOfOrder != nil } + second.filter { $0.mailFailed == true }
-        return Dictionary(all.map { ($0.bookingNumber, $0) }) { first, _ in first }.values
+        return Dictionary((first + second).map { ($0.bookingNumber, $0) }) { first, _ in first }.values
             .sorted { $0.bookingNumber < $1.bookingNumber }
     }
 }

@@ -20,7 +20,7 @@ package final class CurrencyMismatch: Sendable {
     }
 
     /// Returns whether a message's currency equals the service's currency, and logs an error if it does not.
-    /// - Parameter code: `nil` in a message from release 0.5 or earlier, which means COP.
+    /// - Parameter code: `nil` in a waiting message from release 0.5 or earlier, which means COP.
     @discardableResult
     package func check(_ code: String?) -> Bool {
         let found = Currency(known: code)
