@@ -15,7 +15,7 @@ enum Editor {
         var path = Array("/tmp/dead-letter-\(id)-XXXXXX".utf8CString)
         let file = mkstemp(&path)
         guard file >= 0 else { return printError("can't write a temporary file") }
-        let name = String(decoding: path.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        let name = String(decoding: path.dropLast().map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
         defer { unlink(name) }
         let shown = JSON.readable(old).map { Array(($0 + "\n").utf8) } ?? old
         _ = shown.withUnsafeBytes { write(file, $0.baseAddress, $0.count) }

@@ -72,7 +72,7 @@ enum HeaderText {
         var text = [CChar](repeating: 0, count: 40)
         // The names of days and months are English, because the process never sets a locale.
         let length = unsafe strftime(&text, text.count, format, &parts)
-        return String(decoding: text.prefix(length).map(UInt8.init(bitPattern:)), as: UTF8.self)
+        return String(decoding: text.prefix(length).map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
     }
 }
 
