@@ -59,7 +59,9 @@ public struct ClientMessage: Sendable {
             ("exchange", exchange), ("routing key", routingKey), ("message id", messageID),
             ("correlation id", correlationID ?? ""),
         ]
-        return texts.first { $0.1.utf8.count > 255 }.map { "its \($0.0) is longer than 255 bytes" }
+        return texts.first { $0.1.wireSize > AMQPMessage.maxPropertySize }.map {
+            "its \($0.0) is longer than 255 bytes"
+        }
     }
 
     /// Returns the message as the connection publishes it: persistent and mandatory.

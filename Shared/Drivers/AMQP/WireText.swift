@@ -54,7 +54,7 @@ enum WireText {
 
 extension String {
     /// The number of bytes that are sent for the string, in which an escaped byte counts once.
-    var wireSize: Int { WireText.bytes(self)?.count ?? utf8.count }
+    package var wireSize: Int { WireText.bytes(self)?.count ?? utf8.count }
 
     /// The property with U+0000 escaped, because PostgreSQL cannot store that character. Publishing the result produces
     /// the original bytes.

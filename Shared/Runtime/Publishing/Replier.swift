@@ -36,7 +36,7 @@ package final class Replier: Sendable {
     func send(_ reply: Reply, else fallback: WaitingReplies.Fallback?) {
         if service.topology.topology.owns(queue: reply.address) {
             drop(to: reply.address, "reply_to names one of Caramelo's queues", fallback)
-        } else if reply.address.utf8.count > 255 {
+        } else if reply.address.wireSize > AMQPMessage.maxPropertySize {
             drop(to: reply.address, "reply_to is longer than 255 bytes", fallback)
         } else {
             enqueue(reply.publication(by: service.name), else: fallback)

@@ -92,6 +92,28 @@ struct BadInputTests {
         }
     }
 
+    @Test("the limit for ids and reply addresses counts the bytes that are sent")
+    func propertySizes() async throws {
+        try await TestSystem.with(["booking-intake"]) { system in
+            // The four bytes of U+10FFFF. The driver holds each as an escape, which has four bytes itself.
+            let character = "\u{10FFF4}\u{10FF8F}\u{10FFBF}\u{10FFBF}"
+            let longest = String(repeating: character, count: 63) + "abc"
+            var raw = try RawChannel(system.amqpURL)
+            let address = String(repeating: character, count: 20)
+            try raw.listen(address)
+            var query = AMQPMessage(body: Array("{}".utf8))
+            (query.replyTo, query.correlationID) = (address, longest)
+            let forwarded = ClientMessage(query, to: "bookings", routingKey: "query.destinations")
+            try await system.client.publish([forwarded], timeout: .hang)
+            #expect(try raw.take(1).map(\.message.correlationID) == [longest])
+
+            let tooLong = ClientMessage("query.destinations", query.body, messageID: longest + "d")
+            await #expect(throws: ClientError.unsendable("its message id is longer than 255 bytes")) {
+                try await system.client.publish([tooLong], timeout: .hang)
+            }
+        }
+    }
+
     @Test("an expired request becomes a dead letter with the shipped policies")
     func expiration() async throws {
         try await TestSystem.with(["dead-letter"], hasBrokerUsers: true) { system in
@@ -142,7 +164,8 @@ struct BadInputTests {
             try raw.listen("answers")
             let addresses = [
                 "gone", "amq.rabbitmq.reply-to.g1h2nonsense", "pricing.accepted", "dead-letters", "answers",
-                "amq.rabbitmq.reply-to.", String(repeating: "x", count: 255), "answers",
+                "amq.rabbitmq.reply-to.", String(repeating: "x", count: 255),
+                String(repeating: "\u{10FFFF}", count: 255), "answers",
             ]
             for address in addresses {
                 try raw.publish(
