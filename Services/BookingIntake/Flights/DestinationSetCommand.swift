@@ -24,7 +24,9 @@ struct DestinationSetCommand: OrderedCommand {
         if let reply = work.editLog[subject.key].replyToCopy { return .reply(reply) }
         let name = message.destination
         let stored = try connection.run(
-            "SELECT base_fare, tax, pet_tax, time_zone, revision FROM destinations WHERE destination = \(name) FOR UPDATE"
+            """
+            SELECT \(AmountColumns.names), time_zone, revision FROM destinations WHERE destination = \(name) FOR UPDATE
+            """
         ).first
         let before = try stored.map(SaleTerms.init(destination:))
         let after: SaleTerms
@@ -35,11 +37,11 @@ struct DestinationSetCommand: OrderedCommand {
         }
         try connection.run(
             """
-            INSERT INTO destinations AS d (destination, base_fare, tax, pet_tax, time_zone, revision)
-            VALUES (\(name), \(after.baseFare), \(after.tax), \(after.petTax), \(after.timeZone), \(message.revision))
+            INSERT INTO destinations AS d (destination, \(AmountColumns.names), time_zone, revision)
+            VALUES (\(name), \(AmountColumns.values(of: after)), \(after.timeZone), \(message.revision))
             ON CONFLICT (destination) DO UPDATE SET
-                base_fare = excluded.base_fare, tax = excluded.tax, pet_tax = excluded.pet_tax,
-                time_zone = excluded.time_zone, revision = coalesce(excluded.revision, d.revision)
+                \(AmountColumns.updates), time_zone = excluded.time_zone,
+                revision = coalesce(excluded.revision, d.revision)
             """)
         AuditLog.add(.destination(name), from: before, to: after, by: received.author, on: connection)
         return .reply(.done)
@@ -51,14 +53,11 @@ extension DestinationSet {
     /// - Parameter stored: nil for a new destination.
     fileprivate func terms(after stored: SaleTerms?) throws(CommandReply) -> SaleTerms {
         var terms = SaleTerms()
-        terms.baseFare = baseFare ?? stored?.baseFare
-        terms.tax = tax ?? stored?.tax
-        terms.petTax = petTax ?? stored?.petTax
+        for amount in FlightAmount.all { terms[amount] = self[keyPath: amount.inDestinationSet] ?? stored?[amount] }
         let zone = timeZone.flatMap(LocalClock.named)?.name
         terms.timeZone = zone ?? stored?.timeZone
-        let amounts: KeyValuePairs = ["base_fare": terms.baseFare, "tax": terms.tax, "pet_tax": terms.petTax]
-        var problems = amounts.filter { $0.value == nil }.map {
-            Problem(field: $0.key, problem: "is missing, and the destination is not registered yet", code: .missing)
+        var problems = FlightAmount.all.filter { terms[$0] == nil }.map {
+            Problem(field: $0.name, problem: "is missing, and the destination is not registered yet", code: .missing)
         }
         if timeZone != nil, zone == nil {
             let problem = "must be an IANA time zone such as America/Bogota"
@@ -72,8 +71,7 @@ extension DestinationSet {
 extension SaleTerms {
     fileprivate init(destination row: PostgresRow) throws(PostgresError) {
         self.init()
-        let fare = try FareAmounts(row)
-        (baseFare, tax, petTax) = (fare.baseFare, fare.tax, fare.petTax)
+        for amount in FlightAmount.all { self[amount] = try row.int(amount.column) }
         timeZone = try row.optionalString("time_zone")
     }
 }

@@ -10,16 +10,15 @@ enum FlightChanges {
         try connection.run(
             """
             INSERT INTO flights AS f (
-                flight_id, destination, departs_at, seats, revision, origin, arrives_at, base_fare, tax, pet_tax,
+                flight_id, destination, departs_at, seats, revision, origin, arrives_at, \(AmountColumns.names),
                 sale_ends_at)
             VALUES (\(command.flightID), \(terms.destination), \(time: terms.departsAt), \(terms.seats),
-                \(command.revision), \(terms.origin), \(time: terms.arrivesAt), \(terms.baseFare), \(terms.tax),
-                \(terms.petTax), \(time: terms.saleEndsAt))
+                \(command.revision), \(terms.origin), \(time: terms.arrivesAt), \(AmountColumns.values(of: terms)),
+                \(time: terms.saleEndsAt))
             ON CONFLICT (flight_id) DO UPDATE SET
                 destination = excluded.destination, departs_at = excluded.departs_at, seats = excluded.seats,
                 revision = coalesce(excluded.revision, f.revision), origin = excluded.origin,
-                arrives_at = excluded.arrives_at, base_fare = excluded.base_fare, tax = excluded.tax,
-                pet_tax = excluded.pet_tax, sale_ends_at = excluded.sale_ends_at
+                arrives_at = excluded.arrives_at, \(AmountColumns.updates), sale_ends_at = excluded.sale_ends_at
             """)
     }
 

@@ -95,7 +95,7 @@ struct TariffQueries: Sendable {
 extension PriceBasis {
     fileprivate var pricesWithoutRules: FlightPrices {
         let destination = FareAmounts(baseFare: baseFare, tax: tax, petTax: petTax)
-        let step = PriceStep(baseFare: flight.baseFare, tax: flight.tax, petTax: flight.petTax, else: destination)
+        let step = PriceStep(destination).replacing { flight[keyPath: $0.inPricedFlight] }
         return FlightPrices(
             periods: [.init(from: nil, steps: [step])], takesDestinationFare: flight.baseFare == nil,
             takesDestinationTax: flight.tax == nil)

@@ -34,7 +34,7 @@ extension Pages {
         func amount(_ hundredths: Int?) -> String? { hundredths.map(context.formatter.amount) }
         func atOrigin(_ time: Timestamp?) -> String? { time.map { times.short($0, at: .origin) } }
         func atDestination(_ time: Timestamp?) -> String? { time.map { times.short($0, at: .destination) } }
-        let parts: [String?] = [
+        var parts: [String?] = [
             part(context.localized("departure", "salida"), atOrigin(before?.departsAt), atOrigin(after.departsAt)),
             part(
                 context.localized("arrival", "llegada"), atDestination(before?.arrivesAt),
@@ -43,10 +43,11 @@ extension Pages {
                 context.localized("end of sale", "cierre de venta"), atOrigin(before?.saleEndsAt),
                 atOrigin(after.saleEndsAt)),
             part(context.localized("seats", "puestos"), before?.seats.map(String.init), after.seats.map(String.init)),
-            part(context.localized("fare", "tarifa"), amount(before?.baseFare), amount(after.baseFare)),
-            part(context.localized("taxes", "impuestos"), amount(before?.tax), amount(after.tax)),
-            part(
-                context.localized("tax on a pet", "impuesto por mascota"), amount(before?.petTax), amount(after.petTax)),
+        ]
+        parts += FlightAmount.all.map {
+            part(context.localized($0.label.english, $0.label.spanish), amount(before?[$0]), amount(after[$0]))
+        }
+        parts += [
             part(context.localized("time zone", "zona horaria"), before?.timeZone, after.timeZone),
             part(context.localized("from", "desde"), before?.origin, after.origin),
             part(context.localized("to", "a"), before?.destination, after.destination),

@@ -105,9 +105,10 @@ extension Pages {
                 context.localized("End of sale", "Cierre de venta"),
                 flight.saleEndsAt.map { times.short($0, at: .origin) })
             fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price) ?? noPrice)
-            fact(context.localized("Own fare", "Tarifa propia"), flight.baseFare.map(context.price))
-            fact(context.localized("Own taxes", "Impuestos propios"), flight.tax.map(context.price))
-            fact(context.localized("Own tax on a pet", "Impuesto propio por mascota"), flight.petTax.map(context.price))
+            for amount in FlightAmount.all {
+                let label = context.localized(amount.ownLabel.english, amount.ownLabel.spanish)
+                fact(label, flight[keyPath: amount.inFlight].map(context.price))
+            }
             fact(context.localized("Seats taken", "Puestos ocupados"), formatter.count(flight.seatsTaken))
             fact(context.localized("Seats held", "Puestos apartados"), flight.seatsHeld.map(formatter.count))
             fact(context.localized("Load factor", "Ocupación"), load)

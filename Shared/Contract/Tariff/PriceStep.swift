@@ -2,9 +2,9 @@
 package struct PriceStep: Codable, Sendable, Equatable {
     /// The step applies if more than this percentage of the seats is taken or held; nil for the first step.
     package var loadAbove: Int?
-    package let baseFare: Int
-    package let tax: Int
-    package let petTax: Int
+    package var baseFare: Int
+    package var tax: Int
+    package var petTax: Int
     package var promotion: Percentage
     /// Whether a rule has set or changed one of the three amounts.
     package let isFromTariff: Bool

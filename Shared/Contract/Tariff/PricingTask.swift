@@ -15,12 +15,12 @@ package struct PricedFlight: Codable, Sendable, Equatable {
         destination = terms.destination ?? ""
         origin = terms.origin
         departsAt = terms.departsAt
-        baseFare = terms.baseFare
-        tax = terms.tax
-        petTax = terms.petTax
+        for amount in FlightAmount.all { self[keyPath: amount.inPricedFlight] = terms[amount] }
     }
 
-    var isInRange: Bool { [baseFare, tax, petTax].allSatisfy { Contract.amounts.contains($0 ?? 0) } }
+    var isInRange: Bool {
+        FlightAmount.all.allSatisfy { Contract.amounts.contains(self[keyPath: $0.inPricedFlight] ?? 0) }
+    }
 
     private enum CodingKeys: String, CodingKey {
         case destination, origin, tax

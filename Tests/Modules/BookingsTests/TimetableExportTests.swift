@@ -14,8 +14,9 @@ struct TimetableExportTests: TimetableSuite {
             "2099-12-01 14:00"
         ),
         (.arrivesAt, #""arrives_at": "2099-12-01T21:00:00Z""#, "2099-12-01 16:00"),
-        (.seats, #""seats": 60"#, "60"), (.baseFare, #""remove": ["base_fare"]"#, ""), (.tax, #""tax": 700"#, "7"),
-        (.petTax, #""pet_tax": 0"#, "0"),
+        (.seats, #""seats": 60"#, "60"), (.amount(.baseFare), #""remove": ["base_fare"]"#, ""),
+        (.amount(.tax), #""tax": 700"#, "7"),
+        (.amount(.petTax), #""pet_tax": 0"#, "0"),
         (.saleEndsAt, #""sale_ends_at": "2099-11-01T15:00:00Z""#, "2099-11-01 10:00"),
     ]
 
@@ -50,8 +51,8 @@ struct TimetableExportTests: TimetableSuite {
             let entry = try await plan(file, [present]).entries[0]
             let terms = try #require(entry.changes?.terms(after: present))
             let changed = terms.differences(from: present.terms, at: present.airports)
-            #expect(entry.action == .changed && entry.remarks.last?.text.hasSuffix(other.column.rawValue) == true)
-            #expect(changed.count == 1 && changed[0].hasPrefix(edit.column.rawValue), "\(other.column): \(changed)")
+            #expect(entry.action == .changed && entry.remarks.last?.text.hasSuffix(other.column.name) == true)
+            #expect(changed.count == 1 && changed[0].hasPrefix(edit.column.name), "\(other.column): \(changed)")
         }
         #expect(try await plan(file, [stored(after: edit.json)]).entries[0].action == .unchanged)
     }
@@ -86,6 +87,14 @@ struct TimetableExportTests: TimetableSuite {
 
     @Test func cancelledFlightIsSkipped() async throws {
         #expect(try await plan(export().csv, [flight("F", .cancelled)]).entries[0].action == .skipped)
+    }
+
+    @Test func headingsAndTheirOrderAreStable() {
+        #expect(
+            TimetableColumn.allCases.map(\.name) == [
+                "flight_id", "origin", "destination", "departs_at", "arrives_at", "seats", "base_fare", "tax",
+                "sale_ends_at", "status", "pet_tax", "as_exported", "date", "arrival_date",
+            ])
     }
 
     /// Files that users have saved must stay readable.

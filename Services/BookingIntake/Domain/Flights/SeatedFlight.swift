@@ -22,14 +22,13 @@ struct SeatedFlight {
 
     /// Whether any amount comes from the flight or from the tariff, instead of the destination.
     var hasOwnAmounts: Bool {
-        (stored.baseFare ?? stored.tax ?? stored.petTax) != nil || offer?.contains(where: \.isFromTariff) == true
+        FlightAmount.all.contains { stored[keyPath: $0.inFlight] != nil }
+            || offer?.contains(where: \.isFromTariff) == true
     }
 
     /// The amounts of the last of so many further seats; nil if the flight has no price.
     func step(forSeats seats: Int) -> PriceStep? {
-        guard let offer else {
-            return PriceStep(baseFare: stored.baseFare, tax: stored.tax, petTax: stored.petTax, else: destinationFare)
-        }
+        guard let offer else { return PriceStep(destinationFare).replacing { stored[keyPath: $0.inFlight] } }
         return offer.step(atLoad: taken + held + seats, of: stored.seats)
     }
 

@@ -1,17 +1,24 @@
 import CarameloContract
 
 extension PriceStep {
-    /// The amounts without an offer: a flight's own amounts, where set, and otherwise the destination's.
-    init(baseFare: Int? = nil, tax: Int? = nil, petTax: Int? = nil, else destination: FareAmounts) {
-        self.init(
-            baseFare: baseFare ?? destination.baseFare, tax: tax ?? destination.tax,
-            petTax: petTax ?? destination.petTax)
+    /// A destination's amounts, which apply without an offer.
+    init(_ destination: FareAmounts) {
+        self.init(baseFare: destination.baseFare, tax: destination.tax, petTax: destination.petTax)
+    }
+
+    /// The step with a flight's own amounts, where it has them.
+    func replacing(withOwn own: (FlightAmount) -> Int?) -> PriceStep {
+        var step = self
+        for amount in FlightAmount.all {
+            if let value = own(amount) { step[keyPath: amount.inStep] = value }
+        }
+        return step
     }
 
     /// The amounts of a sale without a flight; nil if the destination has no price yet.
     /// - Parameter offer: the present steps of the destination's offer, if it has one.
     static func withoutFlight(offer: [PriceStep]?, destination: FareAmounts) -> PriceStep? {
-        offer == nil ? PriceStep(else: destination) : offer?.first
+        offer == nil ? PriceStep(destination) : offer?.first
     }
 
     var offersPromotion: Bool { promotion.hundredths > 0 }

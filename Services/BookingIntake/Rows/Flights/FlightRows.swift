@@ -22,7 +22,7 @@ extension SeatedFlight {
             \(milliseconds: "f.departs_at") AS departs_ms, \(milliseconds: "f.arrives_at") AS arrives_ms,
             \(milliseconds: "f.sale_ends_at") AS sale_ends_ms, f.departs_at <= now() AS has_departed,
             f.cancelled_at IS NOT NULL AS is_cancelled, (f.sale_ends_at <= now()) IS TRUE AS is_sale_closed,
-            f.base_fare AS own_fare, f.tax AS own_tax, f.pet_tax AS own_pet_tax, \(steps) AS steps,
+            \(AmountColumns.ofFlight), \(steps) AS steps,
             d.base_fare, d.tax, d.pet_tax, d.time_zone AS destination_zone,
             (SELECT time_zone FROM destinations WHERE destination = f.origin) AS origin_zone
         FROM f LEFT JOIN LATERAL (SELECT * FROM destinations WHERE destination = f.destination LIMIT 1) d ON true
@@ -45,9 +45,7 @@ extension SeatedFlight {
         stored.originTimeZone = try row.optionalString("origin_zone")
         stored.destinationTimeZone = try row.optionalString("destination_zone")
         stored.arrivesAt = try row.optionalTime("arrives_ms")
-        stored.baseFare = try row.optionalInt("own_fare")
-        stored.tax = try row.optionalInt("own_tax")
-        stored.petTax = try row.optionalInt("own_pet_tax")
+        for amount in FlightAmount.all { stored[keyPath: amount.inFlight] = try row.optionalInt(amount.ownColumn) }
         stored.saleEndsAt = try row.optionalTime("sale_ends_ms")
     }
 }

@@ -36,6 +36,11 @@ struct FlightDetails: ParsableArguments {
     @Option(help: ArgumentHelp("Remove a value from the flight; can be repeated.", valueName: "name"))
     var remove: [Name] = []
 
+    /// The option for each ``FlightAmount``. ArgumentParser needs a declared property for every option.
+    var amounts: [(name: Name, amount: FlightAmount, typed: TypedAmount?)] {
+        [(.baseFare, .baseFare, baseFare), (.tax, .tax, tax), (.petTax, .petTax, petTax)]
+    }
+
     var isEmpty: Bool { remove.isEmpty && !Name.allCases.contains(where: isGiven) }
 
     func validate() throws {
@@ -63,9 +68,10 @@ struct FlightDetails: ParsableArguments {
         let day = airports.origin.shownClock.day(of: departure)
         let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
         command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
-        command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))
-        command.tax = update(.tax, try await tax?.hundredths(of: "--tax", broker))
-        command.petTax = update(.petTax, try await petTax?.hundredths(of: "--pet-tax", broker))
+        for (name, amount, typed) in amounts {
+            let value = try await typed?.hundredths(of: "--\(name.rawValue)", broker)
+            command[keyPath: amount.inSchedule] = update(name, value)
+        }
         command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, at: airports.origin, for: "sale_ends_at"))
     }
 
@@ -77,10 +83,8 @@ struct FlightDetails: ParsableArguments {
         switch name {
         case .origin: origin != nil
         case .arrives: arrives != nil
-        case .baseFare: baseFare != nil
-        case .tax: tax != nil
-        case .petTax: petTax != nil
         case .saleEnds: saleEnds != nil
+        default: amounts.contains { $0.name == name && $0.typed != nil }
         }
     }
 }

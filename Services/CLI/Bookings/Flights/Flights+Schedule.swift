@@ -20,7 +20,7 @@ extension Flights {
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
                 a row has a problem. An implausible row causes a warning, which only --force accepts: otherwise a \
                 terminal asks, and a script stops. Headings can be in English or Spanish. The columns are \
-                \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). A missing \
+                \(TimetableColumn.allCases.map(\.name).joined(separator: ", ")). A missing \
                 column keeps the stored value, and an empty cell removes it. In a file from `flight list --output`, \
                 only the edited cells are applied; the column as_exported identifies them.
 

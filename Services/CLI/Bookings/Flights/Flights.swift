@@ -89,8 +89,8 @@ extension SaleTerms {
     func addDetails(at airports: FlightAirports, to facts: inout Table) {
         if let arrivesAt { facts.add(["Arrival", .init(airports.destination.inWords(arrivesAt))]) }
         if let saleEndsAt { facts.add(["Sale ends", .init(airports.origin.inWords(saleEndsAt))]) }
-        if let baseFare { facts.add(["Own fare", .init(Installation.amount(baseFare))]) }
-        if let tax { facts.add(["Own tax", .init(Installation.amount(tax))]) }
-        if let petTax { facts.add(["Own pet fee", .init(Installation.amount(petTax))]) }
+        for amount in FlightAmount.all {
+            if let own = self[amount] { facts.add([.init("Own " + amount.term), .init(Installation.amount(own))]) }
+        }
     }
 }

@@ -53,15 +53,16 @@ extension SaleTerms {
     /// The terms as a short, comma-separated list.
     fileprivate func sentence(_ zones: AirportZones) -> String {
         let airports = zones.airports(of: self)
+        let amounts = FlightAmount.all.map { amount in self[amount].map { "\(amount.term) \(Installation.amount($0))" }
+        }
         let parts: [String?] = [
-            baseFare.map { "fare \(Installation.amount($0))" }, tax.map { "tax \(Installation.amount($0))" },
-            petTax.map { "pet fee \(Installation.amount($0))" }, destination == nil ? nil : route,
+            destination == nil ? nil : route,
             departsAt.map { "departs at \(airports.origin.labeled($0))" },
             arrivesAt.map { "arrives at \(airports.destination.labeled($0))" },
             seats?.counted("seat"),
             saleEndsAt.map { "sale ends at \(airports.origin.labeled($0))" },
             timeZone.map { "time zone \($0)" }, cancelled == true ? "cancelled" : nil,
         ]
-        return parts.compactMap(\.self).joined(separator: ", ")
+        return (amounts + parts).compactMap(\.self).joined(separator: ", ")
     }
 }

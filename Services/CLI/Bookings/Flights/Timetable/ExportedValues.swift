@@ -5,18 +5,19 @@ import CarameloContract
 ///
 /// Users keep their files, so neither the hashes nor their order may change.
 struct ExportedValues {
-    private static let valueCount = 9
+    private static let valueCount = 6 + FlightAmount.all.count
 
     /// The hash of the flight's id, followed by those of its values.
     private let hashes: [UInt32]
 
     init(_ flight: Flight) {
         let terms = flight.terms
-        hashes = [
+        let schedule = [
             Self.hash(flight.flightID), Self.hash(terms.origin), Self.hash(terms.destination),
-            Self.hash(terms.departsAt), Self.hash(terms.arrivesAt), Self.hash(terms.seats), Self.hash(terms.baseFare),
-            Self.hash(terms.tax), Self.hash(terms.petTax), Self.hash(terms.saleEndsAt),
+            Self.hash(terms.departsAt), Self.hash(terms.arrivesAt), Self.hash(terms.seats),
         ]
+        let amounts = FlightAmount.all.map { Self.hash(terms[$0]) }
+        hashes = schedule + amounts + [Self.hash(terms.saleEndsAt)]
     }
 
     /// Reads the cell in a flight's row.
@@ -65,9 +66,10 @@ struct ExportedValues {
         command.departsAt = mergedRequired(.departsAt, command.departsAt, stored.departsAt)
         command.arrivesAt = merged(.arrivesAt, command.arrivesAt, stored.arrivesAt)
         command.seats = mergedRequired(.seats, command.seats, stored.seats)
-        command.baseFare = merged(.baseFare, command.baseFare, stored.baseFare)
-        command.tax = merged(.tax, command.tax, stored.tax)
-        command.petTax = merged(.petTax, command.petTax, stored.petTax)
+        for amount in FlightAmount.all {
+            let update = command[keyPath: amount.inSchedule]
+            command[keyPath: amount.inSchedule] = merged(.amount(amount), update, stored[keyPath: amount.inFlight])
+        }
         command.saleEndsAt = merged(.saleEndsAt, command.saleEndsAt, stored.saleEndsAt)
         return (kept, conflicts)
     }

@@ -28,22 +28,22 @@ struct FlightPlausibility {
     }
 
     /// Whether the fare or a tax changes to a nonzero amount. Zero is the same in every currency.
-    var setsAmount: Bool { [changed(\.baseFare), changed(\.tax), changed(\.petTax)].contains { $0 ?? 0 > 0 } }
+    var setsAmount: Bool { FlightAmount.all.contains { amount in (changed({ $0[amount] }) ?? 0) > 0 } }
 
     var amountWarnings: [TimetableRemark] {
-        var warnings: [TimetableRemark] = []
-        func compare(_ column: TimetableColumn, _ amount: Int, with usual: Int) {
-            guard usual > 0, max(amount, usual) > min(amount, usual) * Self.maxFactor else { return }
-            let text = "\(Installation.amount(amount)) is far from the destination's \(Installation.amount(usual))"
-            warnings.append(TimetableRemark("\(column.rawValue) \(text)", kind: column.rawValue))
+        FlightAmount.all.compactMap { amount in
+            guard let own = changed({ $0[amount] }), !isExplained(own, as: amount) else { return nil }
+            let usual = destination[keyPath: amount.inDestination]
+            guard usual > 0, max(own, usual) > min(own, usual) * Self.maxFactor else { return nil }
+            let text = "\(Installation.amount(own)) is far from the destination's \(Installation.amount(usual))"
+            return TimetableRemark("\(amount.name) \(text)", kind: amount.name)
         }
-        if let fare = changed(\.baseFare) { compare(.baseFare, fare, with: destination.baseFare) }
-        // A flight may be exempt from tax, and a high fare explains a high tax.
-        if let tax = changed(\.tax), tax > 0, tax < destination.tax || tax > terms.baseFare ?? destination.baseFare {
-            compare(.tax, tax, with: destination.tax)
-        }
-        if let petTax = changed(\.petTax), petTax > 0 { compare(.petTax, petTax, with: destination.petTax) }
-        return warnings
+    }
+
+    /// A flight may be exempt from a tax or fee, and a high fare explains a high tax.
+    private func isExplained(_ own: Int, as amount: FlightAmount) -> Bool {
+        if own == 0 { return amount != .baseFare }
+        return amount == .tax && own >= destination.tax && own <= terms.baseFare ?? destination.baseFare
     }
 
     private var isMoved: Bool { before != nil && changed(\.departsAt) != nil }

@@ -2,34 +2,54 @@ import CarameloContract
 import CarameloTime
 import CarameloWorkbook
 
-/// The columns of a timetable file, in the order of the export.
-enum TimetableColumn: String, CaseIterable {
-    case flightID = "flight_id"
-    case origin, destination
-    case departsAt = "departs_at"
-    case arrivesAt = "arrives_at"
-    case seats
-    case baseFare = "base_fare"
-    case tax
-    case saleEndsAt = "sale_ends_at"
+/// A column of a timetable file.
+enum TimetableColumn: Hashable, CaseIterable {
+    case flightID, origin, destination, departsAt, arrivesAt, seats, saleEndsAt
+    case amount(FlightAmount)
     /// Marks cancelled flights. A file can't change a status.
     case status
-    case petTax = "pet_tax"
     /// See ``ExportedValues``.
-    case asExported = "as_exported"
+    case asExported
     /// The days of the departure and the arrival, for files that have only times of day in the other columns.
-    case date
-    case arrivalDate = "arrival_date"
+    case date, arrivalDate
 
-    static let exported = allCases.filter { $0 != .date && $0 != .arrivalDate }
+    /// The columns of an export. Further amounts follow the status, so that the columns before it keep their positions.
+    static let exported: [Self] = {
+        let first: [Self] = [
+            .flightID, .origin, .destination, .departsAt, .arrivesAt, .seats, .amount(.baseFare), .amount(.tax),
+            .saleEndsAt, .status,
+        ]
+        let further = FlightAmount.all.map(Self.amount).filter { !first.contains($0) }
+        return first + further + [.asExported]
+    }()
+
+    static let allCases: [Self] = exported + [.date, .arrivalDate]
+
+    /// The heading in an export.
+    var name: String {
+        switch self {
+        case .flightID: "flight_id"
+        case .origin: "origin"
+        case .destination: "destination"
+        case .departsAt: "departs_at"
+        case .arrivesAt: "arrives_at"
+        case .seats: "seats"
+        case .saleEndsAt: "sale_ends_at"
+        case .amount(let amount): amount.name
+        case .status: "status"
+        case .asExported: "as_exported"
+        case .date: "date"
+        case .arrivalDate: "arrival_date"
+        }
+    }
 
     var isTime: Bool { [.departsAt, .arrivesAt, .saleEndsAt, .date, .arrivalDate].contains(self) }
-    var isAmount: Bool { [.baseFare, .tax, .petTax].contains(self) }
+    var isAmount: Bool { if case .amount = self { true } else { false } }
 
     /// Matches the heading of an exported column, ignoring case, spaces and punctuation.
     init?(exportedName: String) {
         let key = Heading.key(exportedName)
-        guard let column = Self.exported.first(where: { $0.rawValue.folded == key }) else { return nil }
+        guard let column = Self.exported.first(where: { $0.name.folded == key }) else { return nil }
         self = column
     }
 
@@ -42,9 +62,7 @@ enum TimetableColumn: String, CaseIterable {
         case .departsAt: terms.departsAt.map { .time($0, at: airport(among: airports)) }
         case .arrivesAt: terms.arrivesAt.map { .time($0, at: airport(among: airports)) }
         case .seats: terms.seats.map { .number($0) }
-        case .baseFare: terms.baseFare.map { .amount($0) }
-        case .tax: terms.tax.map { .amount($0) }
-        case .petTax: terms.petTax.map { .amount($0) }
+        case .amount(let amount): terms[amount].map { .amount($0) }
         case .saleEndsAt: terms.saleEndsAt.map { .time($0, at: airport(among: airports)) }
         }
     }
@@ -68,7 +86,7 @@ extension Spreadsheet.Cell {
 extension Spreadsheet {
     /// The flights in the format that `flight schedule --file` reads.
     init(timetable flights: [Flight]) {
-        self.init(title: "Timetable", headings: TimetableColumn.exported.map(\.rawValue))
+        self.init(title: "Timetable", headings: TimetableColumn.exported.map(\.name))
         rows = flights.map { flight in
             let terms = flight.terms
             return TimetableColumn.exported.map { column -> Cell in
@@ -88,7 +106,7 @@ extension SaleTerms {
     func differences(from before: SaleTerms, at airports: FlightAirports) -> [String] {
         TimetableColumn.exported.compactMap { column in
             let (old, new) = (column.cell(of: before, at: airports), column.cell(of: self, at: airports))
-            return old == new ? nil : "\(column.rawValue) \(old?.text ?? "none") → \(new?.text ?? "none")"
+            return old == new ? nil : "\(column.name) \(old?.text ?? "none") → \(new?.text ?? "none")"
         }
     }
 }

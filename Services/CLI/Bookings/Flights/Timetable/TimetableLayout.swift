@@ -34,14 +34,14 @@ struct TimetableLayout {
             }
             if let first = columns.updateValue(index, forKey: column) {
                 let names = [header.names[first], name].listed
-                throw ImportFailure("\(location): the column \(column.rawValue) appears twice: \(names)")
+                throw ImportFailure("\(location): the column \(column.name) appears twice: \(names)")
             }
         }
         // Without a column for the time, `Fecha de salida` has both the date and the time.
         if columns[.departsAt] == nil { columns[.departsAt] = columns.removeValue(forKey: .date) }
         if columns[.arrivesAt] == nil { columns[.arrivesAt] = columns.removeValue(forKey: .arrivalDate) }
 
-        let known = "The columns are " + TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")
+        let known = "The columns are " + TimetableColumn.allCases.map(\.name).joined(separator: ", ")
         guard let heading = columns[.flightID].map({ header.names[$0] }) else {
             let hint = header.sheet == nil ? "" : ". --sheet selects another sheet"
             throw ImportFailure(

@@ -72,7 +72,7 @@ extension TimetablePlan {
         let columns = TimetableColumn.exported.filter { column in
             shown.contains { $0.cell(column) != nil }
         }
-        let headings = columns.map { Table.Column.text($0.rawValue.uppercased()) }
+        let headings = columns.map { Table.Column.text($0.name.uppercased()) }
         var table = Table([.text("NEW")] + headings + [.number("PRICE")])
         for entry in shown {
             let values = columns.map { Table.Cell(entry.cell($0)?.text ?? "") }

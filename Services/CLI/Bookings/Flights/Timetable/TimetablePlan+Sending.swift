@@ -39,9 +39,9 @@ extension TimetablePlan.Entry {
         if changes.departsAt == stored?.departsAt { changes.departsAt = nil }
         if changes.seats == stored?.seats { changes.seats = nil }
         omit(&changes.origin, ifEqualTo: stored?.origin)
-        omit(&changes.baseFare, ifEqualTo: stored?.baseFare)
-        omit(&changes.tax, ifEqualTo: stored?.tax)
-        omit(&changes.petTax, ifEqualTo: stored?.petTax)
+        for amount in FlightAmount.all {
+            omit(&changes[keyPath: amount.inSchedule], ifEqualTo: stored?[keyPath: amount.inFlight])
+        }
         // If these times were omitted, they would move with a new departure.
         if changes.departsAt == nil || stored?.arrivesAt == nil {
             omit(&changes.arrivesAt, ifEqualTo: stored?.arrivesAt)

@@ -15,6 +15,6 @@ struct TimetableRemark: Error, Equatable {
 
     /// A remark about the value of a cell.
     init(_ column: TimetableColumn, _ value: String, _ text: String) {
-        self.init("\(column.rawValue) \(value.shown) \(text)", kind: column.rawValue + text.filter { !$0.isNumber })
+        self.init("\(column.name) \(value.shown) \(text)", kind: column.name + text.filter { !$0.isNumber })
     }
 }

@@ -39,9 +39,7 @@ struct TimetableRowReader {
         let departure = command.departsAt ?? stored?.departsAt ?? .now
         if row.cells[.origin] != stored?.origin { command.origin = update(.origin, Self.name) }
         command.arrivesAt = update(.arrivesAt) { column, _ in try times.time(column, departure: departure) }
-        command.baseFare = update(.baseFare, amount)
-        command.tax = update(.tax, amount)
-        command.petTax = update(.petTax, amount)
+        for own in FlightAmount.all { command[keyPath: own.inSchedule] = update(.amount(own), amount) }
         command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
         warnings = times.warnings.distinct
         if let stored, problems.isEmpty { keepLaterChanges(of: stored, in: &command) }
@@ -64,11 +62,11 @@ struct TimetableRowReader {
             let (kept, conflicts) = try ExportedValues(cell: cell, of: stored).merge(&command, with: stored)
             problems = conflicts.map { column in
                 let value = column.cell(of: stored.terms, at: stored.airports)?.text ?? "none"
-                let text = "\(column.rawValue) has changed to \(value) since the export: export the flight again"
-                return TimetableRemark(text, kind: "\(column.rawValue) has changed")
+                let text = "\(column.name) has changed to \(value) since the export: export the flight again"
+                return TimetableRemark(text, kind: "\(column.name) has changed")
             }
             guard !kept.isEmpty, stored.status != .cancelled else { return }
-            outdatedNote = TimetableRemark("the changes since the export are kept: \(kept.map(\.rawValue).inWords)")
+            outdatedNote = TimetableRemark("the changes since the export are kept: \(kept.map(\.name).inWords)")
             outdatedNote?.isNote = true
         } catch {
             problems = [error]
@@ -80,9 +78,9 @@ struct TimetableRowReader {
         _ column: TimetableColumn, isRequired: Bool, _ parse: Parser<Value>
     ) -> Value? {
         let change = update(column, parse)
-        if change == .remove { problems.append(TimetableRemark("\(column.rawValue) is empty")) }
+        if change == .remove { problems.append(TimetableRemark("\(column.name) is empty")) }
         if row.cells[column] == nil, isRequired {
-            problems.append(TimetableRemark("a new flight needs the column \(column.rawValue)"))
+            problems.append(TimetableRemark("a new flight needs the column \(column.name)"))
         }
         return change.applied(to: nil)
     }
