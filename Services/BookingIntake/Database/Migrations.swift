@@ -16,7 +16,7 @@ extension Database {
         Embedded.v22_places_sql, Embedded.v23_failover_sql, Embedded.v24_fillfactor_sql, Embedded.v25_slowness_sql,
         Embedded.v26_hold_uses_sql, Embedded.v27_sellers_sql, Embedded.v28_old_erasures_sql, Embedded.v29_retries_sql,
         Embedded.v30_tariff_sql, Embedded.v31_terms_sql, Embedded.v32_listeners_sql,
-        Embedded.v33_open_erasures_sql,
+        Embedded.v33_open_erasures_sql, Embedded.v34_leftovers_sql,
     ]
 
     /// Migrates the database to the newest version, and begins an epoch if necessary. Several replicas may call this at

@@ -12,11 +12,7 @@ enum ExchangeRows {
         on connection: isolated PostgresConnection
     ) throws(PostgresError) -> [StoredBooking] {
         let numbers = new.map(\.number)
-        connection.enqueue(
-            """
-            INSERT INTO groups (group_id, content_hash, reads_spellings, members)
-            VALUES (\(id), \(constant: StoredBooking.erasedHash), true, \(numbers)::bigint[])
-            """)
+        connection.enqueue("INSERT INTO groups (group_id, members) VALUES (\(id), \(numbers)::bigint[])")
         var (groupID, tripStart): (String?, Int?) = (nil, nil)
         if isBooked {
             switch replaced[0].tripID {

@@ -14,7 +14,7 @@ from harness import ROOT, psql
 # Those that stay small, or are read whole once an hour; see docs/operating/sizing.md.
 SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "drains", "forgotten", "group_askers", "leases",
                 "epochs", "expired_keys", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys",
-                "offer_askers", "open_erasures", "outdated_offers", "publisher_terms", "schema_versions", "tariffs", "unannounced"}
+                "offer_askers", "open_erasures", "outdated_offers", "publisher_terms", "schema_versions", "tariffs"}
 # This filter discards only the rows of destinations for tests, whose number does not grow with the airline's business.
 OMITS_TESTS = re.compile(r"\(NOT starts_with\((\w+\.)?destination, \$\d+\)\)")
 # A migration runs once, and may have to visit every row.

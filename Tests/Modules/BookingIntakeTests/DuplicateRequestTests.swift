@@ -22,7 +22,6 @@ struct DuplicateRequestTests {
     private func storeAsBefore(_ key: String, _ body: String, in intake: Intake) async throws {
         try await intake.price(intake.handle(SampleMessage(key, body)))
         try await intake.execute("UPDATE bookings SET reads_spellings = NULL")
-        try await intake.execute("UPDATE groups SET reads_spellings = NULL")
     }
 
     @Test("is a duplicate if an earlier release has stored it without its fields in other spellings")

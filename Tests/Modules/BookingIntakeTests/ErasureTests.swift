@@ -200,6 +200,8 @@ struct ErasureTests {
                 SampleMessage("booking.group", group),
             ]
             for message in messages { try await intake.price(intake.handle(message)) }
+            // Release 2.0 stores a hash for each group.
+            try await intake.execute("UPDATE groups SET content_hash = 1")
 
             #expect(try await intake.forget(single.email).bookings == 4)
             #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 1)

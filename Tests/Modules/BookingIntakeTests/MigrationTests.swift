@@ -12,6 +12,12 @@ import Testing
 /// ignore.
 @Suite("Migrations", .enabled(if: TestEnvironment.hasDatabases, Comment(rawValue: TestEnvironment.databaseHint)))
 struct MigrationTests {
+    /// The columns that each migration drops, because the release before it no longer uses them.
+    private static let removals = [
+        34: ["group_askers.ignored", "unannounced.booking_number", "unannounced.event_id", "unannounced.since"]
+            .map { "\($0) is gone" }
+    ]
+
     @Test("Each migration leaves the previous version working")
     func expand() async throws {
         try await withSchema { database in
@@ -19,7 +25,8 @@ struct MigrationTests {
             for (index, script) in Database.migrations.enumerated() {
                 try await database.execute(script: script)
                 let after = try await Schema(of: database)
-                #expect(after.problems(after: before) == [], "migration \(index + 1)")
+                #expect(
+                    after.problems(after: before) == Self.removals[index + 1, default: []], "migration \(index + 1)")
                 before = after
             }
             #expect(before.columns.keys.contains("bookings.request_id"))

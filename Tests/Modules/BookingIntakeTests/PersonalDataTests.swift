@@ -37,7 +37,7 @@ struct PersonalDataTests {
         "erasures": "progress",
         "flights": "flight_id destination origin",
         "forgotten": "by",
-        "group_askers": "group_id reply_to correlation_id ignored",
+        "group_askers": "group_id reply_to correlation_id",
         "groups": "group_id",
         "held_seats": "publisher hold_id flight_id",
         "hold_uses": "publisher hold_id flight_id",
@@ -57,7 +57,6 @@ struct PersonalDataTests {
         "expired_keys": "exchange routing_key",
         "repeatable_commands": "field request_id",
         "tariffs": "by time_zone tariff",
-        "unannounced": "event_id",
     ]
 
     private func names(_ tables: [String: String]...) -> Set<String> {

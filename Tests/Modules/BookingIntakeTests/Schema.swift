@@ -56,7 +56,7 @@ struct Schema {
             if new.isRequired, !old.isRequired { problems.append("\(name) may not be null any more") }
             if old.hasDefault, !new.hasDefault { problems.append("\(name) has no default any more") }
         }
-        let tables = Set(before.columns.values.map(\.table))
+        let tables = Set(before.columns.values.map(\.table)).intersection(columns.values.map(\.table))
         for (name, new) in columns where tables.contains(new.table) && before.columns[name] == nil {
             if new.isRequired, !new.hasDefault { problems.append("\(name) is left out by older inserts") }
         }

@@ -9,7 +9,7 @@ enum ChangeRows {
         -> [StoredBooking]
     {
         let numbers = changes.map(\.booking.number)
-        var values = [InputColumn("revision", "bigint", .ints(changes.map(\.revisions.combined)))]
+        var values: [InputColumn] = []
         for field in PassengerField.all {
             let name = field.name
             values.append(InputColumn(field.column, "text", .texts(changes.map { $0.values[field] })))
@@ -51,9 +51,4 @@ enum ChangeRows {
         }
         return found
     }
-}
-
-extension Revisions {
-    /// The value of the column `revision`. If release 1.4 finds another value there, it applies it to these fields.
-    fileprivate var combined: Int? { ["passenger_name", "email", "flight_id"].compactMap { values[$0] }.max() }
 }

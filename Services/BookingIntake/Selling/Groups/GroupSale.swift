@@ -113,10 +113,8 @@ struct GroupSale: Sendable {
         let distinct = commands.filter { seen.insert($0.message.groupID).inserted }
         let rows = try connection.run(
             """
-            INSERT INTO groups (group_id, content_hash, reads_spellings)
-            SELECT group_id, content_hash, true
-            FROM unnest(\(distinct.map(\.message.groupID))::text[], \(distinct.map(\.message.contentHash))::bigint[])
-                AS g(group_id, content_hash)
+            INSERT INTO groups (group_id)
+            SELECT group_id FROM unnest(\(distinct.map(\.message.groupID))::text[]) AS g(group_id)
             ORDER BY group_id COLLATE "C" ON CONFLICT DO NOTHING RETURNING group_id
             """)
         let new = Set(try rows.map { row throws(PostgresError) in try row.string("group_id") })
