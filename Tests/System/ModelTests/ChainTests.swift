@@ -6,11 +6,11 @@ struct ChainTests {
     private let request = Sample.request("a")
 
     /// A chain of a request and the given commands, each with its own message id.
-    private func chain(_ commands: [Command], isNamed: Bool = true, replies: [Reply]? = nil) -> SentChain {
+    private func chain(_ commands: [Command], replies: [Reply]? = nil) -> SentChain {
         let links = ([.request(request)] + commands).enumerated().map { index, command in
             Chain.Link(command, messageID: "m\(index)", wantsReply: index > 0 && replies != nil)
         }
-        var sent = SentChain(Chain("a", links, isNamed: isNamed))
+        var sent = SentChain(Chain("a", links, isNamed: true))
         for (index, reply) in (replies ?? []).enumerated() { sent.replies[index + 1] = reply }
         return sent
     }
@@ -21,7 +21,7 @@ struct ChainTests {
 
     /// Checks a chain, given its booking's `booking.changed` events. The last event has the booking's final state.
     private func check(
-        _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false, isUpgrading: Bool = false
+        _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false
     ) -> (kinds: [Difference.Kind], oracle: Oracle) {
         let confirmed = Sample.confirmed(request)
         let outcomes = Outcomes(decided: confirmed, cancelled: isCancelled ? confirmed.cancelled : nil)
@@ -31,9 +31,7 @@ struct ChainTests {
         var phase = Phase(outcomes: ["a": outcomes])
         phase.chains = [sent]
         phase.traces = ["a": trace]
-        var rules = Rules()
-        rules.isUpgrading = isUpgrading
-        var oracle = Oracle(rules: rules)
+        var oracle = Oracle(rules: Rules())
         let kinds = oracle.check(phase).map(\.kind)
         return (kinds, oracle)
     }
@@ -77,18 +75,12 @@ struct ChainTests {
         #expect(check(sent, [named("A"), named("B")]).kinds == [.unexpected])
     }
 
-    @Test(
-        "a cancellation may overtake a change only without a publisher name, and during the upgrade",
-        arguments: [false, true], [false, true])
-    func passing(isNamed: Bool, isUpgrading: Bool) {
-        let change = Command.correct("a", name: "A")
-        let sent = chain([change, .cancel("a")], isNamed: isNamed)
-        let inOrder = check(sent, [named("A")], isCancelled: true, isUpgrading: isUpgrading)
+    @Test("a cancellation must not overtake a change")
+    func passing() {
+        let sent = chain([.correct("a", name: "A"), .cancel("a")])
+        let inOrder = check(sent, [named("A")], isCancelled: true)
         #expect(inOrder.kinds == [] && inOrder.oracle.deadLetters.isEmpty)
-        let passed = check(sent, [], isCancelled: true, isUpgrading: isUpgrading)
-        let mayPass = isUpgrading && !isNamed
-        #expect(passed.kinds == (mayPass ? [] : [.misordered]))
-        if mayPass { #expect(passed.oracle.deadLetters == [change.body]) }
+        #expect(check(sent, [], isCancelled: true).kinds == [.misordered])
         #expect(check(sent, [named("A")]).kinds == [.misordered])
     }
 

@@ -11,9 +11,6 @@ package struct ChainMaker: Sendable {
         case repliesOnly
     }
 
-    /// Whether the commands must have the same effect in release 1.4. A chain then has no revision twice, and repeats
-    /// no change of a flight or fare.
-    package var isUpgrading = false
     private var random: SeededGenerator
     private let prefix: String
     private let destination: String
@@ -102,8 +99,7 @@ package struct ChainMaker: Sendable {
     /// Most revisions increase along the chain, but some are outdated, used twice or missing.
     private mutating func revision(at index: Int) -> Int? {
         if random.happens(10) { return nil }
-        let revision = random.happens(70) ? index + 1 : random.number(0...index)
-        return isUpgrading ? 10 * revision + 9 - index : revision
+        return random.happens(70) ? index + 1 : random.number(0...index)
     }
 
     // MARK: Flights and fares
@@ -129,7 +125,7 @@ package struct ChainMaker: Sendable {
 
     /// Sometimes repeats the first link at the end. The duplicate must not undo the later changes.
     private mutating func repeatingFirst(_ links: [Chain.Link]) -> [Chain.Link] {
-        links[0].messageID != nil && !isUpgrading && random.happens(40) ? links + [links[0]] : links
+        links[0].messageID != nil && random.happens(40) ? links + [links[0]] : links
     }
 
     /// Picks a sequence of two to five values from 1 to 3, never the same value twice in a row.

@@ -28,8 +28,6 @@ struct Chaos: LongRun {
     var checkouts = true
     @Flag(inversion: .prefixedNo, help: "Whether to send trip commands and check the ledger.")
     var trips = true
-    @Flag(help: "Also accept the behaviour of 1.4, whose replicas or bindings are still in use.")
-    var upgrading = false
 
     func run() async throws {
         let amqpURL = BrokerAddresses.url(ofOption: amqpURL)
@@ -37,7 +35,6 @@ struct Chaos: LongRun {
         setup.deployment = withoutCredentials(amqpURL)
         setup.checkouts = checkouts
         setup.trips = trips
-        setup.upgrading = upgrading ? true : nil
         guard yes else {
             Output.error.line(
                 """

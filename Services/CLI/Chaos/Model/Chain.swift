@@ -18,7 +18,6 @@ package struct Chain: Sendable, Hashable {
             self.wantsReply = wantsReply
         }
 
-        var isCancellation: Bool { if case .cancel = command { true } else { false } }
     }
 
     /// The request id, flight or destination.

@@ -2,7 +2,6 @@
 /// observations. Such an order is called an explanation.
 struct OrderSearch<State: Hashable> {
     let sent: SentChain
-    let rules: Rules
     /// The initial state. If the chain begins with a request, the state includes that request's effect.
     let start: State
     /// Applies a link to a state and returns the expected reply, or nil if the link would have an effect that was not
@@ -44,7 +43,7 @@ struct OrderSearch<State: Hashable> {
     /// The nodes that follow from applying a link, or from skipping it if it may have had no effect. There are none
     /// while an earlier link must still be applied first.
     private func steps(from node: Node, by index: Int, _ constraint: Constraint) -> [Node] {
-        if constraint != .effects, node.remaining.contains(where: { mustPrecede($0, index) }) { return [] }
+        if constraint != .effects, node.remaining.contains(where: { $0 < index }) { return [] }
         var next = node
         next.remaining.remove(index)
         let mayBeMistimed = constraint == .effects && sent.replies[index] != .done
@@ -60,20 +59,11 @@ struct OrderSearch<State: Hashable> {
     /// links that were confirmed before the channel was lost.
     private func lateCopies(from node: Node, _ constraint: Constraint) -> [Node] {
         guard let first = sent.resentFrom else { return [] }
+        if constraint != .effects, node.remaining.contains(where: { $0 < first }) { return [] }
         return sent.chain.links.indices.dropFirst(first).compactMap { index in
-            let isEarly = node.remaining.contains { $0 < first && mustPrecede($0, index) }
-            if isEarly, constraint != .effects { return nil }
             var next = node
             return apply(&next.state, sent.chain.links[index]) == nil ? nil : next
         }
-    }
-
-    /// Whether one link must take effect before another. With the bindings of release 1.4, cancellations without the
-    /// publisher's name use a different queue from changes and comments, so the two kinds may overtake each other.
-    private func mustPrecede(_ first: Int, _ second: Int) -> Bool {
-        let links = sent.chain.links
-        let hasOneQueue = sent.chain.isNamed || !rules.isUpgrading
-        return first < second && (hasOneQueue || links[first].isCancellation == links[second].isCancellation)
     }
 
     /// Replies are best effort, so a missing reply is allowed. After a fault, the first reply that arrives may belong

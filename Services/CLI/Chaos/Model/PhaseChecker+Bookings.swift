@@ -78,12 +78,6 @@ extension PhaseChecker {
                 }
             }
         }
-        if before.rules.isUpgrading, contents.heldTotal != nil {
-            // Release 1.4 sells at the current price once a hold has ended.
-            var unlimited = contents
-            unlimited.heldTotal = nil
-            decisions.formUnion(self.decisions(unlimited, keeping: paid))
-        }
         if contents.isValid, let flight = contents.flight, flightAlternatives[flight] != nil {
             decisions.insert(.rejected("flight_cancelled"))
         }

@@ -63,7 +63,6 @@ extension PhaseChecker {
     private func possibleDepartures(of booking: Oracle.Booking) -> Set<Bool> {
         guard booking.isLive, let flight = booking.contents.flight else { return [false] }
         let departures = schedulesInForce(flight).map { $0?.departs ?? .max }
-        let flown = Set(departures.flatMap { [$0 <= phase.begins, $0 <= phase.ends] })
-        return before.rules.isUpgrading ? flown.union([false]) : flown
+        return Set(departures.flatMap { [$0 <= phase.begins, $0 <= phase.ends] })
     }
 }

@@ -26,7 +26,7 @@ extension PhaseChecker {
         let changes = mayRepeat ? nil : trace.changes
         let refusal = moveRule(to: booking.contents.destination)
         let start = Progress(booking: BookingState(booking))
-        let search = OrderSearch(sent: sent, rules: before.rules, start: start) { progress, link in
+        let search = OrderSearch(sent: sent, start: start) { progress, link in
             let former = progress.booking.details
             let reply = progress.booking.apply(link.command, messageID: link.messageID, refusal)
             guard let changes, progress.booking.details != former else { return reply }
@@ -73,11 +73,8 @@ extension PhaseChecker {
     private mutating func checkSettings<Values: Hashable>(
         _ sent: SentChain, result: Values?, read: @escaping (Command) -> (values: Values, revision: Int?)?
     ) {
-        let rules = before.rules
-        let search = OrderSearch(sent: sent, rules: rules, start: SettingState<Values>()) { state, link in
-            // Release 1.4 executes a copy of such a command again.
-            let id = rules.isUpgrading ? nil : link.messageID
-            return read(link.command).map { state.set($0.values, revision: $0.revision, messageID: id) }
+        let search = OrderSearch(sent: sent, start: SettingState<Values>()) { state, link in
+            read(link.command).map { state.set($0.values, revision: $0.revision, messageID: link.messageID) }
         } isFinal: { state in
             state.values == result
         }

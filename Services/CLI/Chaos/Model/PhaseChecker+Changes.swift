@@ -72,7 +72,7 @@ extension PhaseChecker {
     /// The allowed replies to a change that has the stored revision, but other values.
     /// - Parameter mayBeOutdated: whether a change with a greater revision may have taken effect first.
     private mutating func repliesToReusedRevision(_ issued: IssuedCommand, mayBeOutdated: Bool) -> Set<Reply> {
-        guard mayBeOutdated || before.rules.isUpgrading else {
+        guard mayBeOutdated else {
             if !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
             return [.refused("invalid_request")]
         }

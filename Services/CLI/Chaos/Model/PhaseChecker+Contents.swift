@@ -5,7 +5,6 @@ extension PhaseChecker {
         var contents = Contents(request)
         // Where the rules allow a field to be refused or accepted, the outcome shows which has happened.
         let reported = phase.outcomes[request.id]?.decided?.problems ?? []
-        if before.rules.isUpgrading { contents.refused.formIntersection(reported) }
         if contents.lacksFlight, needsFlight(to: contents.destination) ?? reported.contains("flight_id") {
             contents.refused.insert("flight_id")
         }
@@ -20,7 +19,7 @@ extension PhaseChecker {
     private func needsFlight(to destination: String?) -> Bool? {
         if let setting = before.rules.requiresFlight { return setting }
         guard let destination, let hasFlight = flownTo[destination] else { return false }
-        return hasFlight && !before.rules.isUpgrading ? true : nil
+        return hasFlight ? true : nil
     }
 
     /// Finds the destinations that may have had a flight during this phase, and whether they had one all the time.

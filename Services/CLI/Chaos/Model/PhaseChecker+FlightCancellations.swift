@@ -24,7 +24,7 @@ extension PhaseChecker {
             passengers[flight, default: [:]][id] = booking
         }
         for (flight, alternatives) in flightAlternatives {
-            // A cancelled flight is set to zero seats, so that services before 0.3 also refuse bookings for it.
+            // A cancelled flight has no seats.
             after.flights[flight]?.seats = 0
             after.cancelledFlights.insert(flight)
             checkMoves(of: parties(of: passengers[flight] ?? [:]), from: flight, to: alternatives)

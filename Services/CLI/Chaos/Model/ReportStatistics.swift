@@ -25,8 +25,7 @@ package struct ReportStatistics: Sendable, Equatable {
     package var preferred: String?
     /// The destinations that have bookings, in the contract's order.
     package var lines: [Line]
-    /// The number of rejections by reason. Releases up to 0.3 report no reasons, and the rejections that they counted
-    /// have the reason `unknown`.
+    /// The number of rejections by reason. Those that were counted without a reason have the reason `unknown`.
     package var rejections: [String: Int] = [:]
 
     /// The keys of ``counts``.

@@ -15,9 +15,6 @@ package struct Rules: Sendable {
     /// `REQUIRE_FLIGHT`: whether a request without `flight_id` is invalid. If nil, it is invalid if its destination has
     /// a flight.
     package let requiresFlight: Bool?
-    /// Whether replicas or bindings of release 1.4 may be in use. Where the rules of the two releases differ, both
-    /// results are then allowed.
-    package var isUpgrading = false
 
     /// - Parameter currency: `CURRENCY`, which determines the default amounts.
     package init(requiresFlight: Bool? = nil, currency: String = "COP") {

@@ -15,7 +15,7 @@ package struct Generator: Sendable {
     /// existing installation, which also have no records, groups or flight cancellations.
     let hasDeadLetters: Bool
     /// The rules of the system. Only a few requests lack a flight that these rules require.
-    var rules = Rules() { didSet { chains.isUpgrading = rules.isUpgrading } }
+    var rules = Rules()
     private var requiresFlight: Bool { rules.requiresFlight == true }
     private var random: SeededGenerator
     private var chains: ChainMaker

@@ -148,7 +148,6 @@ package final class Session: Sendable {
         let isPrivate = setup.deployment == nil
         let requiresFlight = isPrivate ? (setup.requiresFlight ? true : nil) : try await detectRequiredFlight()
         history.rules = .init(requiresFlight: requiresFlight, currency: translator.currency)
-        history.rules.isUpgrading = setup.isUpgrading
         history.mayLoseReplies = !setup.isUndisturbed
         generator.rules = history.rules
         let holdSeconds =

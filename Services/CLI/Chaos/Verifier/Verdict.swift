@@ -24,11 +24,6 @@ package struct Verdict: Codable, Sendable {
         package var trips = true
         /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
         package var requiresFlight = false
-        /// True with `--upgrading`; otherwise nil.
-        package var upgrading: Bool?
-
-        /// Whether replicas or bindings of the previous release may take part.
-        var isUpgrading: Bool { upgrading == true || rollout?.from != nil }
 
         /// Whether the run has no faults or restarts, in which case the broker delivers each command exactly once.
         var isUndisturbed: Bool { faults.isEmpty && rollout == nil && deployment == nil }

@@ -11,8 +11,6 @@ package struct TripMaker: Sendable {
     /// Whether commands may follow the request or group without waiting for its reply. This is unsafe in runs with
     /// faults, where such commands could arrive long before a request that has to be sent again.
     package var followsRequests = false
-    /// Whether the commands must have the same effect in release 1.4.
-    package var isUpgrading = false
     /// Whether the commands must have the same effect in release 2.0, and under any terms. Otherwise the publishers
     /// need the promotion.
     package var allowsRelease20 = false
@@ -33,7 +31,6 @@ package struct TripMaker: Sendable {
         serial += 1
         let trip = Trip("\(prefix)-t\(serial)", at: Self.fare, isNamed: random.happens(50))
         var script = TripScript(trip, to: destination, email: email, holdSeconds: holdSeconds, seed: random.next())
-        script.statesAllValues = isUpgrading
         script.allowsRelease20 = allowsRelease20
         script.book(passengers: random.one(of: [1, 2, 2, 3, 3]) ?? 1, hasReturn: random.happens(50))
         if !followsRequests || random.happens(50) { script.endRound() }
@@ -43,7 +40,7 @@ package struct TripMaker: Sendable {
         }
         if random.happens(25) {
             script.depart()
-        } else if !isUpgrading, random.happens(35) {
+        } else if random.happens(35) {
             script.cancelFlight()
         }
         return script.trip

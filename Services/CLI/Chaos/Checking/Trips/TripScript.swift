@@ -13,8 +13,6 @@ struct TripScript {
     private let destination: String
     private let email: String
     private let holdSeconds: Int?
-    /// Whether replacements state their pet and promotion, which release 1.4 does not take from the replaced booking.
-    var statesAllValues = false
     /// Whether to omit the publisher's commands whose effect can differ in release 2.0: a move to a flight with a higher
     /// pet tax, and any promotion except one that a kept fare had. No command then depends on the publisher's terms.
     var allowsRelease20 = false
@@ -164,13 +162,7 @@ struct TripScript {
         ids.map { id in
             var request = request(name: state.view.members[id]?.details.name ?? "", on: flight)
             request.fields["replaces"] = .text(id)
-            for name in ["has_pet", "has_promotion"] {
-                if statesAllValues {
-                    request.fields[name] = .flag(request.fields[name] == .flag(true))
-                } else if random.happens(40) {
-                    request.fields[name] = nil
-                }
-            }
+            for name in ["has_pet", "has_promotion"] where random.happens(40) { request.fields[name] = nil }
             if keepsFare { request.keptFare = state.paid[id] }
             if allowsRelease20, trip.isNamed, !keepsFare || state.addsPromotion(request) {
                 request.fields["has_promotion"] = .flag(false)

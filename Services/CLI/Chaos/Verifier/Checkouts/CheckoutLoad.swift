@@ -31,11 +31,7 @@ final class CheckoutLoad: Sendable {
         try await withThrowingDiscardingTaskGroup { group in
             var due = ContinuousClock.now
             while !load.isComplete, let rush = maker.next() {
-                for var customer in rush.customers {
-                    // Release 1.4 lets a passenger use a hold twice.
-                    if setup.isUpgrading { customer.steps.removeAll { $0 == .bookAgain } }
-                    group.addTask { [customer] in try await self.serve(customer) }
-                }
+                for customer in rush.customers { group.addTask { try await self.serve(customer) } }
                 group.addTask { try await self.changeFares(rush.fareChanges) }
                 due += .seconds(RushMaker.commandsPerRush) / setup.rate
                 try await load.pause(until: due)

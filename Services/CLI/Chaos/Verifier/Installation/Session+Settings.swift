@@ -9,8 +9,6 @@ extension Session {
     /// Returns the value of `REQUIRE_FLIGHT`; nil if it is not set. The run's destinations and flights must exist.
     func detectRequiredFlight() async throws -> Bool? {
         if try await requiresFlight(to: generator.destinationWithoutFlights, id: "no-flights") { return true }
-        // Release 1.4 answers as with `REQUIRE_FLIGHT=0`, and the rules of an upgrade allow both results.
-        if setup.isUpgrading { return nil }
         return try await requiresFlight(to: generator.destinations[0], id: "no-flight") ? nil : false
     }
 

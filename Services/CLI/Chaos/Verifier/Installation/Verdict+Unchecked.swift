@@ -15,7 +15,6 @@ extension Verdict {
         findings.insert(contentsOf: health.findings, at: 0)
         if !health.isPermitted { skip("consumers", because: "the login may not send query.health.*") }
         if session.shopListeners == nil { skip("booking_outcomes", because: "the login may not read that exchange") }
-        if setup.isUpgrading { skip("the rules that 2.0 has changed", because: "release 1.4 may have taken part") }
         if !setup.checkouts { skip("checkouts", because: "--no-checkouts was given") }
         if counts.checkouts?.guaranteed == 0 {
             skip("holds", because: "no request had a certainly valid hold; see HOLD_MAX_SEATS and HOLD_MAX_SECONDS")

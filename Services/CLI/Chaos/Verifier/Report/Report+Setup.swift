@@ -51,7 +51,6 @@ extension Verdict.Setup {
         if let deployment {
             words += ["--amqp-url", deployment, "--yes"] + (checkouts ? [] : ["--no-checkouts"])
             if !trips { words.append("--no-trips") }
-            if upgrading == true { words.append("--upgrading") }
         } else {
             words += ["--replicas", "\(replicas)"] + (cluster ? ["--cluster"] : []) + (soak ? ["--soak"] : [])
             if requiresFlight { words.append("--require-flight") }

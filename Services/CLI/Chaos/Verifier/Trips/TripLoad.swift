@@ -16,7 +16,6 @@ struct TripLoad: Sendable {
     func run(beside load: Load, holdSeconds: Int) async throws {
         var maker = TripMaker(seed: setup.seed, prefix: generator.prefix, destination: generator.destinationOfTrips)
         maker.holdSeconds = setup.checkouts ? holdSeconds : nil
-        maker.isUpgrading = setup.isUpgrading
         maker.allowsRelease20 = allowsRelease20
         maker.followsRequests = setup.isUndisturbed
         try await withThrowingDiscardingTaskGroup { group in
