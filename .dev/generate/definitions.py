@@ -40,7 +40,7 @@ DELIVERY_LIMIT = 1_000_000
 # RabbitMQ 4.3 refuses definitions that contain a longer regular expression.
 MAX_PATTERN_LENGTH = 1024
 QUARANTINE = ".quarantine"
-# MovedBindings.marker, which keeps the services from declaring the bindings of 1.4.
+# MovedBindings.marker, without which replicas of 2.0 declare the former bindings again.
 MARKER = "bookings.v2"
 
 

@@ -6,27 +6,14 @@ import CarameloRuntime
 extension Diagnosis {
     /// Finds declared bindings that are missing, and undeclared bindings that affect Caramelo.
     mutating func checkBindings() {
-        let unmoved = state.bindings.filter {
-            !$0.isToExchange && $0.destination == MovedBindings.formerQueue(of: $0.routingKey, on: $0.source)
-        }
-        let unmovedKeys = unmoved.map(\.routingKey).sorted()
-        if !unmoved.isEmpty {
-            add(
-                "bindings of 1.4",
-                "still route \(unmovedKeys.joined(separator: ", ")): these commands can overtake earlier commands",
-                fix: "when only services of 2.0 are running, \(Self.runSetup)")
-        }
-        for declared in topology.bindings where !has(declared) && !unmovedKeys.contains(declared.routingKey) {
+        for declared in topology.bindings where !has(declared) {
             add(
                 "binding \(declared.exchange) → \(declared.destination)",
                 "'\(declared.routingKey)' is missing: such messages are returned, or silently bypass this queue",
                 fix: declareAgain)
         }
         for binding in state.bindings where !binding.source.isEmpty && !isDeclared(binding) {
-            let isUnmoved = unmoved.contains {
-                $0.destination == binding.destination && $0.routingKey == binding.routingKey
-            }
-            guard !isUnmoved, let harm = harm(of: binding) else { continue }
+            guard let harm = harm(of: binding) else { continue }
             add(
                 "binding \(binding.source) → \(binding.destination)",
                 "'\(binding.routingKey)' is not declared by Caramelo: \(harm)",

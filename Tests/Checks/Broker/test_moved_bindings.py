@@ -1,90 +1,64 @@
-"""The three bindings that 2.0 has moved: in a new installation, during an upgrade from 1.4, and before a rollback."""
+"""The three bindings that an upgraded broker may still have to their former queues."""
 
 import json
-import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
-import pytest
-
-from harness import HANG, SERVICES, Installation, eventually, run
+from harness import Installation
 
 from .broker import SETUP, VHOST
 
+MARKER = "bookings.v2"
 FORMER = {("booking.cancel", "booking-intake.requests"), ("booking.group_cancel", "booking-intake.groups"),
           ("booking.resend", "booking-intake.mails")}
 MOVED = {(key, "booking-intake.aftersales") for key, _ in FORMER}
 
 
-def bound(api, vhost=VHOST):
+def bound(api, vhost):
     return {(binding["routing_key"], binding["destination"]) for binding in api("GET", "bindings", vhost)} & (FORMER | MOVED)
 
 
-def service_of_1_4(broker):
-    return broker.connect("pricing", product="rabbitmq-c", connection_name="inspection")
+def restore_former_bindings(api, vhost):
+    api("DELETE", "exchanges", vhost, MARKER)
+    for key, queue in FORMER:
+        api("POST", "bindings", vhost, "e", "bookings", "q", queue, routing_key=key)
+    for key, queue in MOVED:
+        api("DELETE", "bindings", vhost, "e", "bookings", "q", queue, key)
 
 
-@pytest.fixture
-def system(servers, binaries):
+def test_services_move_the_bindings_that_they_declare(servers, binaries):
     with Installation.isolated(servers, binaries) as system:
-        system.env["BROKER_ADMIN_URL"] = servers.env["ADMIN_URL"].replace("//", "//guest:guest@")
-        yield system
-
-
-@pytest.mark.parametrize("services", [["pricing"], SERVICES], ids=["one", "all at once"])
-def test_services_give_a_new_installation_only_the_new_bindings(system, services):
-    system.start_all(services)
-    assert bound(system.servers.api, system.name) == MOVED
-
-
-def test_services_declare_the_bindings_that_the_setup_has_chosen(system):
-    system.start_all(["booking-intake"])
-    for release, expected in ("1.4", FORMER), ("2.0", MOVED):
-        done = run("bookings", *SETUP, "--bindings", release, env=system.env)
-        assert (done.returncode, done.stderr) == (0, "")
-        for key, queue in expected:
-            system.servers.api("DELETE", "bindings", system.name, "e", "bookings", "q", queue, key)
         system.start_all(["pricing"])
-        assert bound(system.servers.api, system.name) == expected
-        if expected == FORMER:
-            system.stop_all()
+        assert bound(servers.api, system.name) == MOVED
+        system.stop_all()
+        restore_former_bindings(servers.api, system.name)
+        system.start_all(["pricing"])
+        assert bound(servers.api, system.name) == MOVED
+        assert servers.api("GET", "exchanges", system.name, MARKER)["type"] == "fanout"
 
 
-def test_setup_moves_the_bindings_only_if_all_services_are_new(broker):
+def test_setup_moves_the_bindings(broker):
     new = broker.snapshot()
-    broker.bookings(*SETUP, "--bindings", "1.4")
-    assert bound(broker.api) == FORMER
+    restore_former_bindings(broker.api, VHOST)
     former = broker.snapshot()
-    # The setup starts before the broker's statistics describe the connection.
-    with service_of_1_4(broker):
-        done = broker.run("bookings", *SETUP)
-        assert done.returncode == 0 and "services of 1.4 are connected" in done.stderr
-    assert broker.snapshot() == former
+    findings = broker.run("dead-letter", "doctor", "--json", AMQP_TOPOLOGY="check").stdout.splitlines()
+    assert sum(json.loads(line)["subject"].startswith("binding") for line in findings) == len(FORMER | MOVED)
 
-    findings = [json.loads(line) for line in broker.run("dead-letter", "doctor", "--json", AMQP_TOPOLOGY="check").stdout.splitlines()]
-    assert [finding["subject"] for finding in findings if finding["subject"].startswith("binding")] == ["bindings of 1.4"]
-
-    # The services of 1.4 are stopped, and may start again.
-    with broker.connect("upstream"):
-        eventually(lambda: "no service is connected" in broker.run("bookings", *SETUP).stderr,
-                   "the broker notices the closed connection")
-    assert broker.snapshot() == former
-
-    with broker.connect("pricing", product="rabbitmq-c", connection_name="inspection", caramelo_bindings=2):
-        steps = broker.bookings(*SETUP, "--dry-run")
-        assert broker.snapshot() == former
-        assert broker.bookings(*SETUP) == steps
+    steps = broker.bookings(*SETUP, "--dry-run")
     assert [step["action"] for step in steps] == ["create"] * 4 + ["delete"] * 3
+    assert broker.snapshot() == former
+    assert broker.bookings(*SETUP) == steps
     assert broker.snapshot() == new
 
 
-def test_setup_waits_until_the_services_have_been_replaced(broker):
-    broker.bookings(*SETUP, "--bindings", "1.4")
-    with Installation(broker.servers, broker.binaries, "replaced") as system, service_of_1_4(broker) as old:
-        setup = system.launch(system.folder / "setup.log", broker.binaries / "bookings", *SETUP, "--wait", "--vhost", VHOST,
-                              BROKER_ADMIN_URL=broker.admin_url("guest:guest"))
-        system.start("pricing", AMQP_URL=broker.url("pricing"), AMQP_TOPOLOGY="check").wait_until_ready()
-        with pytest.raises(subprocess.TimeoutExpired):
-            setup.wait(8)
-        assert bound(broker.api) == FORMER
-        old.close()
-        assert setup.wait(HANG) == 0
-    assert bound(broker.api) == MOVED
+def test_every_command_has_a_queue_during_the_setup(broker):
+    restore_former_bindings(broker.api, VHOST)
+    with broker.connect("operator") as connection, ThreadPoolExecutor() as pool:
+        channel = connection.channel()
+        channel.confirm_delivery()
+        setup = pool.submit(broker.bookings, *SETUP)
+        while not setup.done():
+            for key, _ in FORMER:
+                # pika raises an exception if the broker returns the message.
+                channel.basic_publish("bookings", key, b"{}", mandatory=True)
+        setup.result()
+    assert bound(broker.api, VHOST) == MOVED

@@ -12,7 +12,6 @@ from harness import run
 from .support import PRODUCTION_PAGE, RUNBOOKS, by_key, production_page, read, write_yaml
 
 SETUP, DOCTOR = "caramelo-broker-setup", "caramelo-doctor"
-OWN_BROKER = {"bundled": False, "urlSecret": "urls"}
 
 
 @pytest.fixture(scope="module")
@@ -36,20 +35,6 @@ def test_page_names_every_user_that_an_installation_needs():
 def test_setup_hook_suits_flux_and_keeps_its_log(objects):
     assert "hook-output-log-policy" not in json.dumps(list(objects.values()))
     assert objects["Job", SETUP]["metadata"]["annotations"]["helm.sh/hook-delete-policy"] == "before-hook-creation"
-
-
-@pytest.mark.parametrize("version, values, login", [
-    ("1.4.0", {}, "caramelo-bundled"), ("2.0.0", {}, None), ("1.4.0", {"rabbitmq": OWN_BROKER}, None),
-    ("1.4.0", {"rabbitmq": OWN_BROKER, "brokerSetup": {"adminSecret": "admin"}}, "admin")])
-def test_upgrade_from_1_4_moves_the_bindings_if_the_chart_has_an_administrator(chart_copy, version, values, login):
-    # Without a cluster, `lookup` finds nothing.
-    template = chart_copy / "templates/move-bindings.yaml"
-    installed = f'dict "metadata" (dict "labels" (dict "app.kubernetes.io/version" "{version}")) '
-    template.write_text(re.sub(r"lookup [^}]*", installed, read(template)), encoding="utf-8")
-    jobs = [found["spec"]["template"]["spec"]["containers"][0] for found in chart.render(values=values, folder=chart_copy)
-            if found["kind"] == "Job" and "move-bindings" in found["metadata"]["name"]]
-    assert [job["env"][0]["valueFrom"]["secretKeyRef"]["name"] for job in jobs] == ([login] if login else [])
-    assert all("bookings broker setup --wait" in job["command"][-1] for job in jobs)
 
 
 @pytest.mark.parametrize("statuses, status, attempts", [("0", 0, 1), ("1", 1, 1), ("440", 0, 3), ("41", 1, 2), ("4444440", 4, 6)])

@@ -19,8 +19,8 @@ struct BrokerCommand: ParsableCommand {
                 existing passwords, and does not resume paused publishers. Permissions that were removed or edited \
                 are reset only for users whose variable is set.
 
-                Run it again after an upgrade from 1.4. When only services of 2.0 are running, the command moves \
-                the bindings of booking.cancel, booking.group_cancel and booking.resend. It deletes nothing else.
+                If booking.cancel, booking.group_cancel or booking.resend is still bound to its former queue, the \
+                command binds the new queue, and then deletes the former binding. It deletes nothing else.
 
                 To create a user, set its variable to the AMQP URL with which that user will connect: \
                 \(ShippedDefinitions.users.map { ServiceLogin.variable(for: $0.name) }.joined(separator: ", ")).
@@ -35,36 +35,24 @@ struct BrokerCommand: ParsableCommand {
                 "The priority of Caramelo's policies. (default: their current priority, or 0)",
                 valueName: "number"))
         var policyPriority: Int?
-        @Option(
-            help: ArgumentHelp(
-                "Create this release's bindings, whichever services are connected. Use 1.4 before a rollback.",
-                valueName: "release"))
-        var bindings: BindingMove.Release?
-        @Flag(help: "First wait until the services of 1.4 have been replaced, if the bindings have not moved yet.")
-        var wait = false
         @OptionGroup var admin: AdminOptions
-
-        func validate() throws {
-            if wait, bindings != nil { throw ValidationError("Give either --wait or --bindings.") }
-        }
 
         func run() throws {
             try admin.reportingFailures {
                 let logins = try ServiceLogin.fromEnvironment(vhost: admin.vhost)
                 let host = try admin.virtualHost(default: logins.compactMap(\.vhost).first)
-                let move = try bindings.map(BindingMove.init(to:)) ?? BindingMove(for: host, waits: wait)
                 let inventory = try host.inventory()
-                let plan = SetupPlan(inventory, logins: logins, priority: policyPriority, move: move)
+                let plan = SetupPlan(inventory, logins: logins, priority: policyPriority)
                 for warning in plan.warnings { Output.error.line("Warning: \(warning.printable)") }
                 for conflict in plan.conflicts { Output.error.line("Conflict: \(conflict.printable)") }
                 guard plan.conflicts.isEmpty else { throw AdminFailure(message: "nothing was changed") }
-                let deletions = move.obsolete(in: inventory).map { SetupPlan.Step(action: "delete", object: $0.title) }
+                let deletions = inventory.formerBindings.map { SetupPlan.Step(action: "delete", object: $0.title) }
                 let steps = plan.steps(in: host.name) + deletions
                 for step in steps { admin.print(step.text, orJSON: step) }
                 if !dryRun, !steps.isEmpty {
                     try plan.apply(to: host)
-                    try verify(host, logins: logins, move: move)
-                    try move.deleteObsolete(in: host)
+                    try verify(host, logins: logins)
+                    try host.deleteFormerBindings()
                 }
                 if !admin.json { summarize(plan, count: steps.count, vhost: host.name) }
             }
@@ -73,9 +61,9 @@ struct BrokerCommand: ParsableCommand {
         /// Checks that the plan was applied, because RabbitMQ's import of definitions can succeed although it has
         /// skipped an object. The check is retried, because a change may take a moment to reach every node of a
         /// cluster.
-        private func verify(_ host: VirtualHost, logins: [ServiceLogin], move: BindingMove) throws {
+        private func verify(_ host: VirtualHost, logins: [ServiceLogin]) throws {
             let deadline = ContinuousClock.now + .seconds(10)
-            while let step = SetupPlan(try host.inventory(), logins: logins, priority: policyPriority, move: move)
+            while let step = SetupPlan(try host.inventory(), logins: logins, priority: policyPriority)
                 .steps(in: host.name).first
             {
                 guard ContinuousClock.now < deadline else {

@@ -24,12 +24,12 @@ struct SetupPlan {
     private(set) var skippedRoles: [String] = []
 
     /// - Parameter priority: the priority of the policies; `nil` keeps the priority of an existing policy.
-    init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?, move: BindingMove) {
+    init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?) {
         self.inventory = inventory
         let publishers = inventory.publishers
         // Publishers share some objects.
         var titles: Set<String> = []
-        let objects = (move.definitions + publishers.flatMap(\.definitions))
+        let objects = (ShippedDefinitions.all + publishers.flatMap(\.definitions))
             .filter { $0.user.isEmpty && titles.insert($0.title).inserted }
             .map { inventory.adapted($0, priority: priority) }
         // A publisher's queue keeps its limits, because they can't be changed.
@@ -37,7 +37,7 @@ struct SetupPlan {
         for wanted in objects where inventory[wanted] == nil || !outcomeQueues.contains(wanted.fields.name) {
             require(wanted)
         }
-        warnings = inventory.overrideWarnings(of: objects) + [move.warning].compactMap(\.self)
+        warnings = inventory.overrideWarnings(of: objects)
         for role in ShippedDefinitions.users { plan(role, logins: logins) }
         for publisher in publishers {
             update(
