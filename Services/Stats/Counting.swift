@@ -42,7 +42,7 @@ struct Counting: Sendable {
     }
 
     /// Handles `figures.settled`. Only this checkpoint, which comes directly from booking-intake, reliably names the
-    /// currency: candy-accounting 0.5 forwards checkpoints without that field.
+    /// currency: a waiting checkpoint that candy-accounting 0.5 has forwarded lacks that field.
     private func handleSettled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         currency.record(checkpoint.message.currency)
         return try await reconcile(checkpoint, isFirstDelivery: !checkpoint.delivery.isRepeat)

@@ -12,7 +12,7 @@ final class InstallationCurrency: Sendable {
     init(_ mismatch: CurrencyMismatch) { self.mismatch = mismatch }
 
     /// Records the currency in a message from booking-intake, and logs if `CURRENCY` differs.
-    /// - Parameter code: nil in a message from release 0.5 or earlier.
+    /// - Parameter code: nil in a waiting message from release 0.5 or earlier.
     func record(_ code: String?) {
         guard let currency = Currency(Currency(known: code).code) else { return }
         latest.withLock { $0 = currency }

@@ -23,7 +23,7 @@ struct FlightCancelCommand: OrderedCommand {
         }
         if flight.isCancelled {
             var result = CommandResult(.cancelled(moved: 0, cancelled: 0))
-            // Release 0.3 may have executed this message without publishing its events, so they are published again.
+            // A message that has waited since release 0.3 may have taken effect without its events being published.
             if delivery.isRepeat, message.preview != true {
                 result.outcomesToPublish = try BookingRows.select(
                     where: "flight_id = \(id) AND reason = 'flight_cancelled'", on: connection)

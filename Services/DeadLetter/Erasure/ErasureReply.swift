@@ -20,7 +20,7 @@ struct ErasureReply: Encodable {
         reply.upcoming = person.upcoming.map { Array($0.prefix(Self.maxBookings)) }
         reply.pending = person.pending.map { Array($0.prefix(Self.maxBookings)) }
         reply.related = person.related.map { Array($0.prefix(Self.maxRelated)) }
-        // By the absence of this list, `bookings forget` recognizes that release 1.4 has executed its preview.
+        // A waiting message of release 1.4 has no author, and does not name the erased bookings.
         reply.requestIDs = person.by == nil ? nil : person.emptied ?? []
         reply.purged = purged
         self.reply = reply

@@ -18,7 +18,7 @@ struct LetterErasure: Sendable {
         try await awaitIngestion(broker)
         let (own, others) = try await letters(by: ErasureRules(erasure))
         CrashPoints.pass("searched:erasure")
-        // Release 1.4 does not say whether its erasure is a preview.
+        // A waiting message of release 1.4 has no author, and does not say whether it is a preview.
         guard let author = erasure.by else { return ErasureReply(erasure, purged: 0, letters: own + others) }
         let replaying = erasure.isPreview == true ? [] : try await purge(own, by: author)
         return ErasureReply(erasure, purged: own.count - replaying.count, letters: replaying + others)

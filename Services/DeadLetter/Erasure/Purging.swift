@@ -4,7 +4,7 @@ import CarameloRuntime
 import Logging
 
 // A purge is a discard that marks its letters as already expired. The compactor then starts immediately, and omits
-// these letters from the next generation. Earlier releases read the record as an ordinary discard.
+// these letters from the next generation.
 
 extension LetterAPI {
     /// Deletes the named letters, with all their versions and their history.

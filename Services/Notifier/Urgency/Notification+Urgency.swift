@@ -18,8 +18,8 @@ extension Notification {
 
     /// The queue in which the mail should wait; nil for the queue to which its event is routed.
     ///
-    /// booking-intake sends events that the airline causes directly to the urgent queue, but releases up to 0.4 do not.
-    /// Resends must be moved out of the urgent queue, where they arrive because earlier releases declare that binding.
+    /// booking-intake sends events that the airline causes directly to the urgent queue, but older events may still wait
+    /// in another. Resends must be moved out of the urgent queue, to which they are bound.
     var queue: String? {
         if kind == .welcome { return QueueName.notifierWelcomes }
         if kind == .resent { return QueueName.notifierChanged }

@@ -10,7 +10,8 @@ import Testing
 
     private func flight(_ id: String, _ status: String?, taken: Int = 9, at: String = "2026-12-01T14:30") -> String {
         """
-        {"flight_id": "\(id)", "destination": "Cali", "departs_at": "\(at):00Z", "seats": 9, "seats_taken": \(taken)
+        {"flight_id": "\(id)", "destination": "Cali", "departs_at": "\(at):00Z", "seats": 9, "seats_taken": \(taken),
+         "total_price": 5000
          \(status.map { ", \"status\": \"\($0)\"" } ?? "")}
         """
     }

@@ -133,7 +133,7 @@ struct AddressSearchTests {
         person.pending = ["r-1"]
         let short = try JSON.object(JSON.encode(ErasureReply(person, purged: 0, letters: [])))
         #expect(short["cut"] == nil && short["pending"]?.array?.count == 1 && short["upcoming"]?.array?.count == 0)
-        #expect(short["request_ids"] == nil, "an erasure by release 1.4 has no author")
+        #expect(short["request_ids"] == nil, "a waiting erasure of release 1.4 has no author")
         (person.emptied, person.by) = (["r-2"], "operator")
         let partial = try JSON.object(JSON.encode(ErasureReply(person, purged: 0, letters: [])))
         #expect(partial["cut"]?.array?.compactMap(\.string) == ["letters", "request_ids"])

@@ -88,7 +88,7 @@ spec:
           {{- if ($service.env).HTTP_HOST }}
           args: [{{ $name }}]
           {{- else }}
-          # Only a pod with an IPv6 address listens at `::`. Without IPv6 in the kernel, images up to 0.3 fail there.
+          # Only a pod with an IPv6 address listens at `::`.
           args: [sh, -c, 'case $POD_IPS in *:*) export HTTP_HOST=::;; esac; exec {{ $name }}']
           {{- end }}
           env:

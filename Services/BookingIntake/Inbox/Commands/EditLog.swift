@@ -29,7 +29,7 @@ struct EditLog {
     init(_ edits: [Edit], on connection: isolated PostgresConnection) throws(PostgresError) {
         entries = edits.flatMap { edit in edit.fields.map { Entry(edit: edit, field: $0) } }
         if entries.isEmpty { return }
-        // Release 0.3 hashed the raw body instead of the decoded contents, so both hashes are looked up.
+        // The rows that release 0.3 stored have a hash of the raw body, so both hashes are looked up.
         let bodies = entries.map { $0.edit.delivery.identity(with: $0.edit.delivery.body) }
         let lookup = connection.enqueue(
             """

@@ -64,7 +64,7 @@ struct UnitOfWork {
             }
             result.changes = decision.changes.flatMap { events[$0.booking.number] ?? [] }
             result.cancelled = rows(of: decision.cancellations.filter { $0.status == .confirmed })
-            // Release 0.3 may have executed this message without publishing its events, so they are published again.
+            // A message that has waited since release 0.3 may have taken effect without its events being published.
             let repeated = decision.cancellations.filter { delivery.isRepeat && $0.status == .cancelled }
             result.outcomesToPublish = result.cancelled + rows(of: repeated)
             executions[delivery.id] = .done(result)

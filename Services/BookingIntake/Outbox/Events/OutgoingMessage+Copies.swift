@@ -15,8 +15,7 @@ extension OutgoingMessage {
     }
 
     /// The copies of an event that Caramelo's services receive instead of its bundle when the passenger's mail is
-    /// urgent. The bindings would queue the event behind notifier's backlog, and cannot be changed while older replicas
-    /// still declare them.
+    /// urgent. The bindings would queue the event behind notifier's backlog.
     /// - Parameter needsMail: whether notifier gets a copy.
     func urgentCopies(along route: Route, needsMail: Bool) -> [OutgoingMessage] {
         let otherQueues = route.queues.filter { ![QueueName.notifierSettled, QueueName.notifierChanged].contains($0) }

@@ -86,11 +86,9 @@ struct Forget: AsyncParsableCommand {
             return answer
         }
         switch answer {
-        case .answered(var report) where report.reply.requestIDs != nil:
+        case .answered(var report):
             report.isForced = force
             return report
-        // Release 1.4 ignores the selection, and erases the passengers who have yet to fly.
-        case .answered: throw broker.refuse(.failed(.unavailable, "the erasure needs the services of release 2.0"))
         case .failed(let reply) where reply.code == .notFound: throw broker.report(TripProblem(reply: reply))
         case .failed(let reply): throw broker.refuse(reply)
         }

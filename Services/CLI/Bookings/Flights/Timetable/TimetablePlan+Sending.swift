@@ -54,10 +54,7 @@ extension TimetablePlan.Entry {
 
     mutating func record(_ answer: Answer<CommandReply>) {
         switch answer {
-        case .answered(let reply):
-            self.reply = reply
-            // A replica of release 1.4 ignores `remove`.
-            if reply.ignored != nil { remarks += reply.remarks.map { TimetableRemark($0) } }
+        case .answered(let reply): self.reply = reply
         case .failed(let reply):
             reject(
                 reply.problems?.map { TimetableRemark("\($0.field) \($0.problem)") } ?? [TimetableRemark(reply.reason)])
