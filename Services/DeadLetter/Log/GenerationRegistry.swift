@@ -14,9 +14,9 @@ struct GenerationRegistry {
     /// can be found if its creator dies.
     private var begun: [LogGeneration] = []
     /// A generation that was abandoned by accident. After the broker's upgrade to RabbitMQ 4, an earlier release of
-    /// dead-letter fails to read the registry's old entries, and starts a new log.
+    /// dead-letter may have failed to read the registry's old entries, and started a new log.
     private(set) var orphaned: LogGeneration?
-    /// Whether that earlier release can't read the entry of the current generation.
+    /// Whether that earlier release could not read the entry of the current generation.
     private var isUnreadable = false
 
     enum Kind: String { case begun, complete }

@@ -6,8 +6,8 @@ import CarameloRuntime
 /// Individual messages can't be deleted from a stream. A compaction therefore copies the unexpired letters to a new
 /// stream, which is the next generation.
 struct LogGeneration: Codable, Equatable, Sendable {
-    /// The suffix of a format 2 generation's registered name. The stream's actual name lacks the suffix, so a release
-    /// that knows only format 1 finds no stream and waits, instead of misreading or corrupting the log.
+    /// The suffix by which the registry tells a generation of format 2 from one of format 1. The stream's actual name
+    /// lacks the suffix.
     private static let format2Suffix = ".of-a-newer-version"
 
     /// The name in the registry.

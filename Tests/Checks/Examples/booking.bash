@@ -1,6 +1,6 @@
 # What the examples that book one passenger do when nothing goes wrong.
 
-# check_booking LANGUAGE PROGRAM: for the program in Swift, and `simplest` and `robust` of releases up to 0.6.
+# check_booking LANGUAGE PROGRAM: for the program in Swift.
 check_booking() {
     expect "confirmed, with its price" 0 "confirmed: booking *292000" "$@" "Santa Marta"
     expect "unknown destination" 1 unknown_destination "$@" Atlantis

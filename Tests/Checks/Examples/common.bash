@@ -6,9 +6,8 @@ work=$(mktemp -d)
 passed=0 failed=0 skipped=0 background='' publisher_url=''
 trap 'stop_background; stop_proxy; rm -rf "$work"' EXIT
 
-# The only limit, in seconds. What takes longer hangs. The robust programs of earlier releases read TIMEOUT.
+# The only limit, in seconds. What takes longer hangs.
 readonly HANG=300
-export TIMEOUT=$HANG
 
 # Debian's /usr/bin/psql is a Perl wrapper, which needs several times as long to start as psql itself.
 for program in /usr/lib/postgresql/*/bin/psql; do

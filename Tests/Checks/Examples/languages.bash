@@ -1,5 +1,5 @@
 # Compiles and runs the examples of the present folder. A program is `first_booking` or `checkout`, in Python also `manage`
-# and `bulk`, and in Swift `booking`. Releases up to 0.6 also have `simplest`, `robust`, `shop` and `shop_async`.
+# and `bulk`, and in Swift `booking`.
 
 readonly JARS=/usr/share/java GO_LIBRARIES=/usr/share/gocode
 export CLASSPATH=$JARS/amqp-client.jar:$JARS/slf4j-api.jar:$JARS/slf4j-nop.jar:$JARS/gson.jar:$JARS/postgresql.jar
@@ -43,10 +43,9 @@ missing_for() {
             ;;
     esac
     case $1/$2 in
-        python/shop | python/checkout | python/manage | python/bulk) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
-        python/shop_async) needs python3-aio-pika "$python" -c 'import aio_pika, psycopg2' ;;
-        java/shop | java/checkout) needs libpostgresql-jdbc-java test -e "$JARS/postgresql.jar" ;;
-        go/shop | go/checkout) needs golang-github-lib-pq-dev test -d "$GO_LIBRARIES/src/github.com/lib/pq" ;;
+        python/checkout | python/manage | python/bulk) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
+        java/checkout) needs libpostgresql-jdbc-java test -e "$JARS/postgresql.jar" ;;
+        go/checkout) needs golang-github-lib-pq-dev test -d "$GO_LIBRARIES/src/github.com/lib/pq" ;;
     esac
 }
 

@@ -1,4 +1,4 @@
-# What the bulk publisher shares with the program `shop` of releases up to 0.6. It runs within `as_shop`.
+# The steps that check the bulk publisher of this release and of the latest. They run within `as_shop`.
 
 # Adds 20 orders to the table. Order 7 has an impossible age. They name no flight, so no check may schedule one to Santa Marta.
 add_orders() {

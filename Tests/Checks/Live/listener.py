@@ -153,8 +153,6 @@ def _assert_valid_bundle(name: str, message: dict) -> None:
         _assert_valid(message, "bundle")
         events = [event["body"] for event in message["events"]]
     for event in events:
-        # Stands for the reason of that name, which versions before 0.3 can't read.
-        event.pop("flight_cancelled", None)
         if event.pop("in_trip_mail", False):
             assert "email" not in event, "the previous release would send a second mail"
             event["email"] = "unmailed@example.com"

@@ -72,7 +72,7 @@ struct DuplicateRequestTests {
         }
         try await Intake.with { intake in
             for message in messages(first) { try await intake.price(intake.handle(message)) }
-            // Earlier releases compare this hash.
+            // The previous release compares this hash.
             let hash = try BookingRequest.read(Array(request("x", first).utf8)).contentHash
             #expect(try await intake.selectInt("SELECT content_hash FROM bookings WHERE request_id = 'x'") == hash)
             if isStoredBy04 { try await intake.execute("UPDATE bookings SET expires_ms = NULL") }

@@ -22,8 +22,8 @@ extension OutgoingMessage {
         return ((needsMail ? [QueueName.notifierResends] : []) + otherQueues).map { copy(toQueue: $0) }
     }
 
-    /// A copy of an outcome for the listeners of the exchange `booking_outcomes`. The broker permissions of earlier
-    /// releases do not allow publishing to that exchange. The copy is therefore routed there by a second routing key in
+    /// A copy of an outcome for the listeners of the exchange `booking_outcomes`. The broker permissions of
+    /// booking-intake do not allow publishing to that exchange. The copy is therefore routed there by a second routing key in
     /// the `BCC` header, which the broker removes.
     func copy(forPublisher publisher: String, _ status: String) -> OutgoingMessage {
         var message = message
