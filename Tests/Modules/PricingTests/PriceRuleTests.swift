@@ -46,6 +46,20 @@ struct PriceRuleTests {
         #expect(steps(of: offer, at: now).map(\.fare) == [expected])
     }
 
+    @Test("a flight's own amount replaces that of a rule", arguments: FlightAmount.all)
+    func ownAmount(amount: FlightAmount) throws {
+        let tariff = try tariff(#"{"name": "a", "\#(amount.name)": 300}"#)
+        for own in [nil, 700] {
+            var priced = flight().flight
+            priced[keyPath: amount.inPricedFlight] = own
+            let basis = PriceBasis(
+                flightID: "CM1", flight: priced, day: nil, destination: FareAmounts(baseFare: 1, tax: 1, petTax: 1))
+            let offer = PricingTask(tariff: tariff, now: now, flights: [basis]).offers.offers[0]
+            let amounts = steps(of: offer, at: now).map { $0[keyPath: amount.inStep] }
+            #expect(amounts == [own ?? 300])
+        }
+    }
+
     @Test("an offer has the price that the rules give, at each time and load, for a week at least")
     func randomOffers() throws {
         var random = SeededGenerator(seed: SeededGenerator.seed)

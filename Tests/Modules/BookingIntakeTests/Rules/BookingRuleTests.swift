@@ -40,6 +40,17 @@ struct BookingRuleTests {
         }
     }
 
+    @Test("a shop can't avoid any of a flight's own amounts by moving a passenger", arguments: FlightAmount.all)
+    func moveToHigherAmount(amount: FlightAmount) {
+        let booking = Booking.sample { $0.hasPet = true }
+        for (own, expected) in [(0, "ok"), (2_000, "price_changed")] {
+            var state = Reservations(
+                [booking], [.sample("A"), .sample("B") { $0.stored[keyPath: amount.inFlight] = own }])
+            let result = decisionCode { _ = try state.change(booking, as: move, after: EarlierEdits(), by: "shop") }
+            #expect(result == expected)
+        }
+    }
+
     @Test("to which flights a shop and the airline may move a passenger")
     func moves() {
         let table: [(SeatedFlight, shop: String, airline: String)] = [
