@@ -1,18 +1,16 @@
 # Writes the generated files, and checks that they are up to date. The generators are in .dev/generate.
 
-# What caramelo-routes prints. Each table is stored as Shared/AsyncAPI/NAME.json.
-readonly CONTRACT_TABLES=(routes topology)
-
 generate_command() {
-    local table file json
+    local names name file json
     read_flags generate '' "$@"
     setup python3-yaml python3-venv
-    step "Building the table of routes"
+    step "Building the contract"
     run compile --product caramelo-routes
     step "Generating"
-    for table in "${CONTRACT_TABLES[@]}"; do
-        file=Shared/AsyncAPI/$table.json
-        json=$(.build/debug/caramelo-routes "$table")
+    names=$(.build/debug/caramelo-routes list)
+    for name in $names; do
+        file=Shared/AsyncAPI/$name.json
+        json=$(.build/debug/caramelo-routes "$name")
         if [[ ! -f $file || $json != "$(<"$file")" ]]; then
             say "$json" >"$file"
             say "wrote $file"
@@ -31,10 +29,11 @@ generate_command() {
 
 # Fails if a generated file is stale. The group `chart` checks what manifests.py writes, because that needs Helm.
 check_generated() {
-    local status=0 table generator
-    for table in "${CONTRACT_TABLES[@]}"; do
-        if ! "$CARAMELO_TEST_BINARIES/caramelo-routes" "$table" | cmp -s - "Shared/AsyncAPI/$table.json"; then
-            say "stale: Shared/AsyncAPI/$table.json"
+    local status=0 names name generator
+    names=$("$CARAMELO_TEST_BINARIES/caramelo-routes" list) || status=1
+    for name in $names; do
+        if ! "$CARAMELO_TEST_BINARIES/caramelo-routes" "$name" | cmp -s - "Shared/AsyncAPI/$name.json"; then
+            say "stale: Shared/AsyncAPI/$name.json"
             status=1
         fi
     done

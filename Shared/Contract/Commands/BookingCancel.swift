@@ -18,7 +18,7 @@ public struct BookingCancel: TableMessage {
 
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("force", \Self.force, Rules.flag),
+        MessageField("force", \Self.force, Rules.forcedCancellation),
     ]
 
     /// Parses and validates a message body. Without a valid `request_id`, the body counts as unreadable.

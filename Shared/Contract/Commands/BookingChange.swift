@@ -47,13 +47,25 @@ public struct BookingChange: TableMessage {
         MessageField("passenger_name", \Self.passengerName, Rules.passengerName),
         MessageField("email", \Self.email, Rules.email),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
-        MessageField("revision", \Self.revision, Rules.revision),
+        MessageField(
+            "revision", \Self.revision, Rules.revision,
+            """
+            Tracked per field: a delayed change still sets the fields that no newer change has set. A field's stored \
+            revision with another value is invalid_request.
+            """),
         MessageField("phone", unlessBlank: \Self.phone, Rules.phone),
         MessageField("language", unlessBlank: \Self.language, Rules.mailLanguage),
-        MessageField("passenger_age", readOnly: \Self.passengerAge, Rules.passengerAge),
-        MessageField("destination", readOnly: \Self.destination, Rules.destination),
-        MessageField("has_pet", readOnly: \Self.hasPet, Rules.flag),
-        MessageField("has_promotion", readOnly: \Self.hasPromotion, Rules.flag),
+        MessageField(
+            "passenger_age", readOnly: \Self.passengerAge, Rules.passengerAge,
+            "Accepted only if it equals the value of the booking."),
+        MessageField(
+            "destination", readOnly: \Self.destination, Rules.destination,
+            "Accepted only if it equals the value of the booking."),
+        MessageField(
+            "has_pet", readOnly: \Self.hasPet, Rules.flag, "Accepted only if it equals the value of the booking."),
+        MessageField(
+            "has_promotion", readOnly: \Self.hasPromotion, Rules.flag,
+            "Accepted only if it equals the value of the booking."),
     ]
 
     /// Parses and validates a message body.

@@ -135,7 +135,7 @@ public struct GroupCancel: TableMessage {
     }
 
     package static let fields = [
-        MessageField("group_id", required: \Self.groupID, Rules.requestID),
-        MessageField("force", \Self.force, Rules.flag),
+        MessageField("group_id", required: \Self.groupID, Rules.groupID),
+        MessageField("force", \Self.force, Rules.forcedCancellation),
     ]
 }

@@ -88,9 +88,27 @@ public struct BookingRequest: FieldTable {
 
     /// The fields that are excluded from the hash.
     static let checkoutFields = [
-        MessageField("expected_total", \Self.expectedTotal, Rules.total),
-        MessageField("hold_id", \Self.holdID, Rules.requestID),
-        MessageField("unless_seated", \Self.unlessSeated, Rules.flag),
+        MessageField(
+            "expected_total", \Self.expectedTotal, Rules.total,
+            """
+            The price that the customer has accepted. If total_price would differ, the request is rejected with \
+            price_changed.
+            """),
+        MessageField(
+            "hold_id", \Self.holdID, Rules.holdID,
+            """
+            A hold of the same publisher, from which the request takes its seat and amounts. Without expected_total, \
+            the request never costs more than the hold, and is invalid if the publisher has no such hold on the \
+            flight.
+            """),
+        MessageField(
+            "unless_seated", \Self.unlessSeated, Rules.flag,
+            """
+            If true, the request is rejected with already_seated, and not mailed, if a passenger of this age and name \
+            has a seat on the flight. The order of the name's words, case, accents and punctuation do not count. A key \
+            with a publisher's name is compared only with that publisher's bookings. The other requests of a group or \
+            exchange do not count, nor do the bookings that an exchange replaces.
+            """),
         MessageField("phone", unlessBlank: \Self.phone, Rules.phone),
         MessageField("language", unlessBlank: \Self.language, Rules.mailLanguage),
     ]
@@ -101,11 +119,19 @@ public struct BookingRequest: FieldTable {
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("passenger_name", required: \Self.passengerName, Rules.passengerName),
         MessageField("passenger_age", required: \Self.passengerAge, Rules.passengerAge),
-        MessageField("email", required: \Self.email, Rules.email),
+        MessageField(
+            "email", required: \Self.email, Rules.email,
+            "The request is rejected if no mail can be sent to the address, as with a comma or a space in it."),
         MessageField("destination", required: \Self.destination, Rules.destination),
-        MessageField("has_pet", falseIfOmitted: \Self.givenPet),
-        MessageField("has_promotion", falseIfOmitted: \Self.givenPromotion),
-        MessageField("flight_id", \Self.flightID, Rules.flightID),
+        MessageField("has_pet", falseIfOmitted: \Self.givenPet, "Whether the passenger takes a pet."),
+        MessageField(
+            "has_promotion", falseIfOmitted: \Self.givenPromotion, "Whether the passenger claims the promotion."),
+        MessageField(
+            "flight_id", \Self.flightID, Rules.flightID,
+            """
+            The flight on which to reserve a seat. Required with hold_id, and if the destination has any flight, \
+            unless the setting REQUIRE_FLIGHT says otherwise.
+            """),
         MessageField("expires_at", \Self.expiresAt, Rules.time),
     ]
 

@@ -20,8 +20,9 @@ public struct BookingComment: TableMessage {
 
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("text", required: \Self.text, Rule.text(1...2_000)),
-        MessageField("rating", \Self.rating, Rule.integer(1...5)),
+        MessageField(
+            "text", required: \Self.text, Rule.text(1...2_000), "The passenger's words, 1 to 2000 characters."),
+        MessageField("rating", \Self.rating, Rule.integer(1...5), "1 to 5."),
     ]
 }
 
@@ -64,9 +65,10 @@ public struct CommentsQuery: TableMessage {
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
     package static let fields = [
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField(from: \Self.from, to: \.to),
-        MessageField("sentiment", \Self.sentiment, .oneOf()),
+        MessageField(
+            "destination", \Self.destination, Rules.destination, "Only the comments on bookings to this destination."),
+        MessageField(from: \Self.from, to: \.to, "Only the comments of this day or later."),
+        MessageField("sentiment", \Self.sentiment, .oneOf(), "Only the comments with this classification."),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }

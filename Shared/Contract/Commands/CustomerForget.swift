@@ -34,9 +34,13 @@ public struct CustomerForget: TableMessage {
     }
 
     package static let fields = [
-        MessageField("email", \Self.address, Rules.email),
-        MessageField("request_ids", \Self.requestIDs, .distinct(1...200, Rules.requestID)),
-        MessageField("force", \Self.force, Rules.flag),
+        MessageField(
+            "email", \Self.address, Rules.email, "The person's address. Required unless the command has request_ids."),
+        MessageField(
+            "request_ids", \Self.requestIDs, .distinct(1...200, Rules.requestID),
+            "Erase only these bookings, and those that they have replaced."),
+        MessageField(
+            "force", \Self.force, Rules.option, "Also erase confirmed bookings whose flights have not departed."),
         MessageField("preview", dryRun: \Self.preview),
     ]
 
@@ -50,5 +54,10 @@ public struct CustomerForget: TableMessage {
             fields.report("email", "is missing", .missing)
         }
         return try fields.result(command)
+    }
+
+    package static var schema: JSONSchema {
+        let selections: [JSONSchema] = [.given("email"), .given("request_ids", type: "array")]
+        return JSONSchema.object(fieldSchemas).merging(["anyOf": selections])
     }
 }

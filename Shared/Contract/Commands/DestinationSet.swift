@@ -35,6 +35,8 @@ public struct DestinationSet: TableMessage {
         MessageField("tax", neverNull: \Self.tax, Rules.amount),
         MessageField("pet_tax", neverNull: \Self.petTax, Rules.amount),
         MessageField("revision", \Self.revision, Rules.revision),
-        MessageField("time_zone", \Self.timeZone, .text(1...64)),
+        MessageField(
+            "time_zone", \Self.timeZone, .text(1...64),
+            "An IANA time zone name, such as Atlantic/Canary. If absent or null, the stored zone is kept."),
     ]
 }

@@ -41,9 +41,11 @@ public struct FlightCancel: TableMessage {
 
     package static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("move_to", oneOrList: \Self.alternatives, upTo: maxAlternatives, Rules.flightID),
+        MessageField(
+            "move_to", oneOrList: \Self.alternatives, upTo: maxAlternatives, Rules.flightID,
+            "The flight to which the bookings move, or a list of up to 20 flights in the order of preference."),
         MessageField("preview", dryRun: \Self.preview),
-        MessageField("force", \Self.force, Rules.flag),
+        MessageField("force", \Self.force, Rules.flag, "Cancel the flight even if it has departed."),
     ]
 
     /// Parses and validates a message body.
@@ -87,10 +89,30 @@ public struct PassengersQuery: TableMessage {
     package static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.numericCursor),
-        MessageField("lost_seat", \Self.lostSeat, Rules.flag),
-        MessageField("out_of_order", \Self.outOfOrder, Rules.flag),
-        MessageField("mail_failed", \Self.mailFailed, Rules.flag),
-        MessageField("move_to", oneOrList: \Self.alternatives, upTo: FlightCancel.maxAlternatives, Rules.flightID),
+        MessageField(
+            "lost_seat", \Self.lostSeat, Rules.option,
+            """
+            List the passengers who lost their booking because the flight was cancelled, and have not been rebooked, \
+            instead of those with a seat.
+            """),
+        MessageField(
+            "out_of_order", \Self.outOfOrder, Rules.option,
+            """
+            List only the passengers whose flights are out of order. For a cancelled flight, these are among the \
+            passengers who were moved to other flights. A page may be empty although further pages follow.
+            """),
+        MessageField(
+            "mail_failed", \Self.mailFailed, Rules.option,
+            """
+            List only the passengers whose flight or departure has changed, and whose latest mail has failed. For a \
+            cancelled flight, these are among the passengers who were moved to other flights.
+            """),
+        MessageField(
+            "move_to", oneOrList: \Self.alternatives, upTo: FlightCancel.maxAlternatives, Rules.flightID,
+            """
+            The move_to of a planned flight.cancel. The reply then has each passenger's moves_to, or that command's \
+            refusal.
+            """),
     ]
 }
 

@@ -69,16 +69,29 @@ public struct FlightSchedule: TableMessage {
         MessageField("departs_at", neverNull: \Self.departsAt, Rules.time),
         MessageField("seats", neverNull: \Self.seats, Rules.seats),
         MessageField("revision", \Self.revision, Rules.revision),
-        MessageField("force", \Self.force, Rules.flag),
+        MessageField(
+            "force", \Self.force, Rules.flag,
+            "Allow a flight with passengers to move by more than a day from the past to the future, or the reverse."),
     ]
 
     private static let removable = [
-        MessageField("origin", update: \Self.origin, Rules.destination),
-        MessageField("arrives_at", update: \Self.arrivesAt, Rules.time),
-        MessageField("base_fare", update: \Self.baseFare, Rules.amount),
-        MessageField("tax", update: \Self.tax, Rules.amount),
-        MessageField("pet_tax", update: \Self.petTax, Rules.amount),
-        MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
+        MessageField(
+            "origin", update: \Self.origin, Rules.destination,
+            """
+            Where the flight departs, written like a destination. An origin need not be registered. While seats are \
+            taken or held, only its letter case and accents can change.
+            """),
+        MessageField(
+            "arrives_at", update: \Self.arrivesAt, Rules.time, "The arrival time, which must be after departs_at."),
+        MessageField("base_fare", update: \Self.baseFare, Rules.amount, "Replaces the destination's fare."),
+        MessageField("tax", update: \Self.tax, Rules.amount, "Replaces the destination's tax."),
+        MessageField("pet_tax", update: \Self.petTax, Rules.amount, "Replaces the destination's pet_tax."),
+        MessageField(
+            "sale_ends_at", update: \Self.saleEndsAt, Rules.time,
+            """
+            From this time on, requests without a valid hold, new holds, and publishers' changes to this flight get \
+            sale_closed. If omitted, a stored time within the last day before the departure moves with the departure.
+            """),
     ]
 
     private static let condition = MessageField(
@@ -93,7 +106,11 @@ public struct FlightSchedule: TableMessage {
             MessageField("tax", \SaleTerms.tax, Rules.amount),
             MessageField("pet_tax", \SaleTerms.petTax, Rules.amount),
             MessageField("sale_ends_at", \SaleTerms.saleEndsAt, Rules.anyTime),
-        ])
+        ],
+        """
+        All values of the flight as the sender has read them with query.flight, or {} for a flight that is not \
+        registered. If the stored flight differs, a command that would change it is refused with flight_changed.
+        """)
 
     private static func removal(of fields: [MessageField<Self>]) -> MessageField<Self> {
         MessageField("remove", removing: fields, nulls: \Self.nullFields)

@@ -25,11 +25,22 @@ public struct PublisherSet: TableMessage {
 
     package static let fields =
         [
-            MessageField("publisher", required: \Self.publisher, Rules.publisher),
-            MessageField("promotion", neverNull: \Self.promotion, Rules.flag),
+            MessageField(
+                "publisher", required: \Self.publisher, Rules.publisher,
+                "The publisher's name, which needs neither a login nor a booking yet."),
+            MessageField(
+                "promotion", neverNull: \Self.promotion, Rules.flag,
+                """
+                Whether messages with the publisher's name in their routing key get the promotion. Until this is set, \
+                they do not.
+                """),
         ] + removable + [MessageField("remove", removing: removable, nulls: \Self.nullFields)]
 
-    private static let removable = [MessageField("hold_seats", update: \Self.holdSeats, Rules.seats)]
+    private static let removable = [
+        MessageField(
+            "hold_seats", update: \Self.holdSeats, Rules.seats,
+            "The most seats that the publisher can hold at a time, instead of HOLD_MAX_SEATS.")
+    ]
 
     /// The names of the terms that the command sets or removes.
     package var changedFields: [String] {

@@ -21,7 +21,7 @@ public struct SeatHold: TableMessage {
 
         package static let fields = [
             MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-            MessageField("seats", required: \Self.seats, .integer(1...50)),
+            MessageField("seats", required: \Self.seats, Rule.integer(1...50).published(as: .common("held_seats"))),
         ]
     }
 
@@ -51,9 +51,16 @@ public struct SeatHold: TableMessage {
     }
 
     package static let fields = [
-        MessageField("hold_id", required: \Self.holdID, Rules.requestID),
-        MessageField("flights", list: \Self.flights, .objects(1...8, each: "with flight_id and seats")),
-        MessageField("seconds", \Self.seconds, .integer(durations)),
+        MessageField("hold_id", required: \Self.holdID, Rules.holdID),
+        MessageField(
+            "flights", list: \Self.flights, .objects(1...8, each: "with flight_id and seats"),
+            "1 to 8 different flights, each with a flight_id and 1 to 50 seats."),
+        MessageField(
+            "seconds", \Self.seconds, .integer(durations),
+            """
+            How long the seats are held: 1 to HOLD_MAX_SECONDS (by default 1800). If absent or null, the lower of 900 \
+            and HOLD_MAX_SECONDS.
+            """),
     ]
 
     /// Parses and validates a message body.
@@ -88,5 +95,5 @@ public struct SeatRelease: TableMessage {
     /// Creates a command that releases the hold with this id.
     public init(holdID: String) { self.holdID = holdID }
 
-    package static let fields = [MessageField("hold_id", required: \Self.holdID, Rules.requestID)]
+    package static let fields = [MessageField("hold_id", required: \Self.holdID, Rules.holdID)]
 }

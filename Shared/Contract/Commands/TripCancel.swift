@@ -14,6 +14,6 @@ public struct TripCancel: TableMessage {
 
     package static let fields = [
         MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs),
-        MessageField("wait_for_request", \Self.waitForRequest, Rules.flag),
+        MessageField("wait_for_request", \Self.waitForRequest, Rules.waitForRequest),
     ]
 }

@@ -20,7 +20,11 @@ public struct TripChange: TableMessage {
     package static let fields =
         [MessageField("request_ids", required: \Self.requestIDs, Rules.requestIDs)]
         + BookingChange.fields.filter { $0.name != "request_id" }.map { MessageField($0, in: \Self.change) }
-        + [MessageField("wait_for_request", \Self.waitForRequest, Rules.flag)]
+        + [MessageField("wait_for_request", \Self.waitForRequest, Rules.waitForRequest)]
+
+    package static var schema: JSONSchema {
+        .object(fieldSchemas.describing(["passenger_name": "Allowed only if the bookings have the same name."]))
+    }
 
     /// Parses and validates a message body.
     /// - Throws: ``CommandError`` if a field is invalid, or if the change sets no field.

@@ -56,11 +56,16 @@ package struct BodyChange: Sendable, Equatable {
 
 extension Rules {
     /// A list of field names. The limit here and in `fieldTexts` is 100, because no message has more fields.
-    static let fieldNames = Rule<[String]>(expectation: "a list of at most 100 names") { value in
+    static let fieldNames = Rule<[String]>(
+        expectation: "a list of at most 100 names", schema: .list(of: anyText.schema, 0...100)
+    ) { value in
         guard let names = value.array?.map(\.string), names.count <= 100, !names.contains(nil) else { return nil }
         return names.compactMap(\.self)
     }
-    static let fieldTexts = Rule<[String: String]>(expectation: "an object with at most 100 texts") { value in
+    static let fieldTexts = Rule<[String: String]>(
+        expectation: "an object with at most 100 texts",
+        schema: ["type": "object", "maxProperties": 100, "additionalProperties": anyText.schema]
+    ) { value in
         guard let object = value.object, object.names.count <= 100 else { return nil }
         var texts: [String: String] = [:]
         for name in object.names {

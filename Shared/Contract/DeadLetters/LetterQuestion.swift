@@ -66,50 +66,75 @@ package struct LetterQuestion: TableMessage {
     package init(_ selection: LetterSelection) { self.selection = selection }
 
     package static let fields: [MessageField<Self>] = [
-        MessageField("ids", \.selection.ids, Rules.letterIDs),
-        MessageField("queue", \.selection.queue, Rules.name),
-        MessageField("reason", \.selection.reason, Rules.name),
-        MessageField("service", \.selection.service, Rules.name),
-        MessageField("group", \.selection.group, Rules.letterID),
-        MessageField("since", \.selection.since, Rules.anyTime),
-        MessageField("until", \.selection.until, Rules.anyTime),
-        MessageField("contains", \.selection.contains, Rules.name),
-        MessageField("status", \.selection.status, .oneOf()),
-        MessageField("id", \.id, Rules.letterID),
-        MessageField("after", \.after, Rules.position),
-        MessageField("skip", \.skip, Rules.position),
-        MessageField("limit", \.limit, .integer(1...1_000)),
-        MessageField("bodies", \.bodies, Rules.flag),
-        MessageField("by", \.by, .text(1...100)),
-        MessageField("why", \.why, .text(1...500)),
-        MessageField("purge", \.purge, Rules.flag),
-        MessageField("action", \.action, Rules.name),
-        MessageField("body", \.body, Rules.anyText),
-        MessageField("body_base64", \.bodyBase64, Rules.anyText),
-        MessageField("unpack", \.change.unpack, Rules.flag),
-        MessageField("jq", \.change.program, Rules.anyText),
-        MessageField("rename", \.change.rename, Rules.fieldTexts),
-        MessageField("remove", \.change.remove, Rules.fieldNames),
-        MessageField("set", \.change.set, Rules.fieldTexts),
-        MessageField("anyway", \.anyway, Rules.flag),
-        MessageField("pace", \.pace, .oneOf()),
-        MessageField("rate", \.rate, .integer(1...100_000)),
-        MessageField("most_failures", \.mostFailures, .integer(0...1_000_000)),
+        MessageField("ids", \.selection.ids, Rules.letterIDs, "Only these letters, whatever their status."),
+        MessageField("queue", \.selection.queue, Rules.name, "Only letters from this queue."),
+        MessageField("reason", \.selection.reason, Rules.name, "Only letters with this reason."),
+        MessageField("service", \.selection.service, Rules.name, "Only messages that this service dead-lettered."),
+        MessageField("group", \.selection.group, Rules.letterID, "Only letters of this group."),
+        MessageField(
+            "since", \.selection.since, Rules.anyTime, "Only messages that were dead-lettered at or after this time."),
+        MessageField(
+            "until", \.selection.until, Rules.anyTime, "Only messages that were dead-lettered before this time."),
+        MessageField(
+            "contains", \.selection.contains, Rules.name,
+            "Only letters whose body, error or message_id contains this text (case-sensitive)."),
+        MessageField(
+            "status", \.selection.status, .oneOf(),
+            """
+            Only letters with this status. The default is `unresolved` (open or replaying), or `all` if `ids` is \
+            given.
+            """),
+        MessageField("id", \.id, Rules.letterID, "The letter."),
+        MessageField("after", \.after, Rules.position, "The value of `next` in the previous reply."),
+        MessageField("skip", \.skip, Rules.position, "The value of `skip` in the previous reply."),
+        MessageField("limit", \.limit, .integer(1...1_000), "The maximum number of letters; 100 by default."),
+        MessageField("bodies", \.bodies, Rules.flag, "Whether to include bodies."),
+        MessageField("by", \.by, Rule.text(1...100).published(as: .common("letter_operator"))),
+        MessageField("why", \.why, .text(1...500), "The reason for the action. Recorded in the history."),
+        MessageField(
+            "purge", \.purge, Rules.flag,
+            """
+            Permanently deletes the letters with their versions and history, including replayed and discarded letters. \
+            Requires `ids`.
+            """),
+        MessageField("action", \.action, Rules.name, "The action."),
+        MessageField("body", \.body, Rules.anyText, "The new body as text."),
+        MessageField("body_base64", \.bodyBase64, Rules.anyText, "The new body in base64, if it is not UTF-8."),
+        MessageField(
+            "unpack", \.change.unpack, Rules.flag,
+            """
+            Remove compression, other encodings and known envelopes. The steps of a transformation run in this order: \
+            unpack, jq, rename, remove, set.
+            """),
+        MessageField("jq", \.change.program, Rules.anyText, "A jq program that turns the old body into the new one."),
+        MessageField("rename", \.change.rename, Rules.fieldTexts, "A map from old field names to new field names."),
+        MessageField("remove", \.change.remove, Rules.fieldNames, "Fields to be removed."),
+        MessageField(
+            "set", \.change.set, Rules.fieldTexts,
+            "The new values of fields. Each string is parsed as JSON if possible, and otherwise used literally."),
+        MessageField("anyway", \.anyway, Rules.flag, "Store the new bodies even if they are invalid."),
+        MessageField("pace", \.pace, .oneOf(), "canary: a few letters first; all: as fast as the rate allows."),
+        MessageField("rate", \.rate, .integer(1...100_000), "The maximum number of letters per second."),
+        MessageField(
+            "most_failures", \.mostFailures, .integer(0...1_000_000),
+            "Stop when more letters than this have failed again; 0 by default."),
         MessageField("dry_run", dryRun: \.dryRun),
-        MessageField("replay", \.replay, Rules.name),
+        MessageField("replay", \.replay, Rules.name, "The replay."),
     ]
 }
 
 extension Rules {
-    static let letterID = Rule<String>(expectation: "16 hexadecimal digits") {
+    static let letterID = Rule<String>(expectation: "16 hexadecimal digits", schema: .common("letter_id")) {
         $0.string.flatMap { $0.utf8.count == 16 && UInt64($0, radix: 16) != nil ? $0 : nil }
     }
-    static let letterIDs = Rule<[String]>(expectation: "a list of ids, each of 16 hexadecimal digits") { value in
+    static let letterIDs = Rule<[String]>(
+        expectation: "a list of ids, each of 16 hexadecimal digits", schema: .list(of: letterID.schema)
+    ) { value in
         guard let values = value.array else { return nil }
         let ids = values.compactMap(letterID.read)
         return ids.count == values.count ? ids : nil
     }
     static let name = Rule.text(1...255)
-    static let anyText = Rule<String>(expectation: "text") { $0.string }
+    static let anyText = Rule<String>(expectation: "text", schema: ["type": "string"]) { $0.string }
     static let position = Rule.integer(0...Contract.maxPosition)
 }

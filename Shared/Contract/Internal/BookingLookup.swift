@@ -16,7 +16,8 @@ package struct BookingLookup: FieldTable {
 
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("trip_at", \Self.tripAt, Rules.anyTime),
+        MessageField(
+            "trip_at", \Self.tripAt, Rules.anyTime, "Adds the booking's trip, as `with_trip` and `trip_at` do."),
     ]
 }
 

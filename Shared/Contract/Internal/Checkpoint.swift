@@ -147,7 +147,14 @@ package struct SettledQuery: TableMessage, Decodable {
     /// Creates a query for the chunk with this index.
     package init(chunk: Int) { self.chunk = chunk }
 
-    package static let fields = [MessageField("chunk", \Self.chunk, Rules.chunk)]
+    package static let fields = [
+        MessageField(
+            "chunk", \Self.chunk, Rules.chunk,
+            """
+            The chunk's index, starting at 0. A chunk covers 32768 booking numbers. Without a chunk, the reply has the \
+            recent outcomes that a report must include.
+            """)
+    ]
 }
 
 /// The reply to `query.settled` for a chunk.

@@ -21,10 +21,12 @@ package struct RevenueQuery: TableMessage {
     }
 
     package static let fields = [
-        MessageField(from: \Self.from, to: \.to),
-        MessageField("publisher", \Self.publisher, Rules.publisher),
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField("by", \Self.by, .oneOf()),
+        MessageField(from: \Self.from, to: \.to, "Only the sales and refunds of this day or later."),
+        MessageField(
+            "publisher", \Self.publisher, Rules.publisher,
+            "Only the bookings of this publisher. A publisher's name in the routing key overrides it."),
+        MessageField("destination", \Self.destination, Rules.destination, "Only the bookings to this destination."),
+        MessageField("by", \Self.by, .oneOf(), "Selects all lines of this grouping, in pages."),
         MessageField("after", \Self.after, Rules.textCursor),
     ]
 }

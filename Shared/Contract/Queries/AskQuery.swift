@@ -24,19 +24,24 @@ public struct AskQuery: TableMessage {
     }
 
     package static let fields = [
-        MessageField("question", required: \Self.question, Rules.question),
-        MessageField("language", \Self.language, Rules.language),
-        MessageField("before", withDefault: \Self.before, Rules.questions),
+        MessageField("question", required: \Self.question, Rules.question, "In Spanish or English."),
+        MessageField(
+            "language", \Self.language, Rules.language,
+            "The language of the answer; by default the language of the question."),
+        MessageField(
+            "before", withDefault: \Self.before, Rules.questions,
+            "The same user's previous questions, oldest first, as context for a follow-up question."),
     ]
 }
 
 extension Rules {
     fileprivate static let question = Rule.text(1...AskQuery.longest)
-    fileprivate static let language = Rule<String>(expectation: "es or en") {
+    fileprivate static let language = Rule<String>(expectation: "es or en", schema: .oneOf(["es", "en"])) {
         $0.string.flatMap { ["es", "en"].contains($0) ? $0 : nil }
     }
     fileprivate static let questions = Rule<[String]>(
-        expectation: "up to \(AskQuery.mostBefore) earlier questions, each like question"
+        expectation: "up to \(AskQuery.mostBefore) earlier questions, each like question",
+        schema: .list(of: question.schema, 0...AskQuery.mostBefore)
     ) {
         guard let texts = $0.array?.map(question.read), texts.count <= AskQuery.mostBefore else { return nil }
         return texts.contains(nil) ? nil : texts.compactMap(\.self)

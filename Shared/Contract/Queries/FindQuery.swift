@@ -17,7 +17,9 @@ public struct FindQuery: TableMessage {
     }
 
     package static let fields = [
-        MessageField("text", required: \Self.text, Rule.text(1...300)),
+        MessageField(
+            "text", required: \Self.text, Rule.text(1...300),
+            "A booking number, request_id, group_id or e-mail address, or words or word prefixes of a name."),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }

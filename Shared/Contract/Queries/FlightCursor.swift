@@ -25,7 +25,7 @@ package struct FlightCursor: Sendable, Equatable {
     package var text: String { "\(departsAt.milliseconds) \(flightID)" }
 
     /// The rule for `after`: a cursor, or "" for the first page.
-    static let rule = Rule<String>(expectation: Rules.textCursor.expectation) {
+    static let rule = Rule<String>(expectation: Rules.textCursor.expectation, schema: Rules.textCursor.schema) {
         guard let text = Rules.textCursor.read($0), text.isEmpty || FlightCursor(text) != nil else { return nil }
         return text
     }

@@ -18,8 +18,10 @@ public struct ForecastQuery: TableMessage {
     }
 
     package static let fields = [
-        MessageField("days", withDefault: \Self.days, Rules.forecastDays),
-        MessageField("destination", \Self.destination, Rules.destination),
+        MessageField(
+            "days", withDefault: \Self.days, Rules.forecastDays,
+            "The length of the forecast in days; 28 if absent or null."),
+        MessageField("destination", \Self.destination, Rules.destination, "Only this destination."),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }

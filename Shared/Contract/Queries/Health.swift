@@ -27,7 +27,10 @@ package struct HealthQuery: TableMessage {
 
     package init() {}
 
-    package static let fields = [MessageField("omit_queues", \Self.omitsQueues, Rules.flag)]
+    package static let fields = [
+        MessageField(
+            "omit_queues", \Self.omitsQueues, Rules.flag, "Reply without the counts of the queues.")
+    ]
 
     /// Ignores unknown fields, because the services of two releases ask each other during an upgrade.
     package static func read(_ body: [UInt8]) throws(CommandError) -> HealthQuery {
@@ -35,6 +38,14 @@ package struct HealthQuery: TableMessage {
         let query = HealthQuery(&fields)
         guard fields.problems.isEmpty else { throw .invalid(fields.problems) }
         return query
+    }
+
+    /// All services share this schema. It accepts unknown fields, as ``read(_:)`` does.
+    package static var schema: JSONSchema {
+        [
+            "description": "From `bookings health`: get the health of the service that the routing key names.",
+            "type": "object", "properties": JSONSchema.properties(fieldSchemas), "additionalProperties": true,
+        ]
     }
 }
 

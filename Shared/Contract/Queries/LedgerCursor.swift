@@ -24,7 +24,7 @@ package struct LedgerCursor: Sendable, Equatable {
     package var text: String { "\(at.milliseconds) \(bookingNumber) \(kind.rawValue)" }
 
     /// The rule for `after`: a cursor, or "" for the first page.
-    static let rule = Rule<String>(expectation: Rules.textCursor.expectation) {
+    static let rule = Rule<String>(expectation: Rules.textCursor.expectation, schema: Rules.textCursor.schema) {
         guard let text = Rules.textCursor.read($0), text.isEmpty || LedgerCursor(text) != nil else { return nil }
         return text
     }

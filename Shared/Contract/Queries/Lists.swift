@@ -30,9 +30,11 @@ public struct BookingsQuery: TableMessage {
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
     package static let fields = [
-        MessageField("publisher", \Self.publisher, Rules.publisher),
-        MessageField(from: \Self.from, to: \.to),
-        MessageField("status", \Self.status, .oneOf()),
+        MessageField(
+            "publisher", \Self.publisher, Rules.publisher,
+            "Only the bookings of this publisher. A publisher's name in the routing key overrides it."),
+        MessageField(from: \Self.from, to: \.to, "Only the bookings that were requested on this day or later."),
+        MessageField("status", \Self.status, .oneOf(), "Only the bookings with this status."),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
@@ -117,11 +119,12 @@ public struct FlightsQuery: TableMessage {
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
     package static let fields = [
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField(from: \Self.from, to: \.to),
+        MessageField("destination", \Self.destination, Rules.destination, "Only flights to this destination."),
+        MessageField(from: \Self.from, to: \.to, "Only flights that depart on this day or later."),
         MessageField("after", \Self.after, FlightCursor.rule),
-        MessageField("origin", \Self.origin, Rules.destination),
-        MessageField("seats", \Self.seats, Rules.seats),
+        MessageField("origin", \Self.origin, Rules.destination, "Only flights from this origin."),
+        MessageField(
+            "seats", \Self.seats, Rules.seats, "Only flights that are on sale and have at least this many free seats."),
     ]
 }
 
@@ -162,8 +165,15 @@ public struct DestinationsQuery: TableMessage {
     }
 
     package static let fields = [
-        MessageField("after", \Self.after, Rules.textCursor),
-        MessageField("include_tests", \Self.includesTests, Rules.flag),
+        MessageField(
+            "after", \Self.after, Rules.textCursor,
+            """
+            The value of `next` in the previous page; empty for the first page. Without this field, the reply is not \
+            paginated, and may be larger than other messages.
+            """),
+        MessageField(
+            "include_tests", \Self.includesTests, Rules.flag,
+            "Also list the destinations for tests, whose names begin with `caramelo-test-`."),
     ]
 }
 

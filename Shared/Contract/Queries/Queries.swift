@@ -19,9 +19,21 @@ public struct BookingQuery: TableMessage {
 
     package static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("with_trip", \Self.withTrip, Rules.flag),
-        MessageField("trip_at", \Self.tripAt, Rules.anyTime),
-        MessageField("batch", list: \Self.batch, .objects(1...BookingLookup.maxBatchSize, each: "with request_id")),
+        MessageField(
+            "with_trip", \Self.withTrip, Rules.flag,
+            "Used by notifier: adds `trip` to the reply if the booking belongs to a group or an exchange."),
+        MessageField(
+            "trip_at", \Self.tripAt, Rules.anyTime,
+            """
+            Used by notifier, with `with_trip`: makes `trip` describe the transaction of the booking's latest event up \
+            to this time. Without it, `trip` has only confirmations.
+            """),
+        MessageField(
+            "batch", list: \Self.batch, .objects(1...BookingLookup.maxBatchSize, each: "with request_id"),
+            """
+            Used by notifier: requests several bookings, each with its trip if `trip_at` is set. The reply then has \
+            only `results`, and the database's time in `at`. A query with a publisher name ignores this field.
+            """),
     ]
 }
 
@@ -113,10 +125,14 @@ public struct ReportQuery: TableMessage {
     public var days: ClosedRange<Day>? { Day.range(from, to) }
 
     package static let fields = [
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField(from: \Self.from, to: \.to),
-        MessageField("by", \Self.by, .oneOf()),
-        MessageField("publisher", \Self.publisher, Rules.publisher),
+        MessageField("destination", \Self.destination, Rules.destination, "Only the bookings to this destination."),
+        MessageField(from: \Self.from, to: \.to, "Only the bookings that are counted on this day or later."),
+        MessageField(
+            "by", \Self.by, .oneOf(),
+            "Adds a breakdown by day, week (from Monday) or month, of at most 100 periods. Requires `from` and `to`."),
+        MessageField(
+            "publisher", \Self.publisher, Rules.publisher,
+            "Only the bookings of this publisher. A publisher's name in the routing key overrides it."),
     ]
 
     /// Parses and validates a message body.
@@ -129,6 +145,13 @@ public struct ReportQuery: TableMessage {
                 fields.report("by", "would divide the report into more than \(mostPeriods) periods", .outOfRange)
             }
         }
+    }
+
+    package static func schema(for key: String) -> JSONSchema {
+        // `query.opinions` has no periods.
+        if key == RoutingKey.queryOpinions { return .object(fieldSchemas.filter { $0.name != "by" }) }
+        return .object(
+            fieldSchemas.map { $0.name == "by" ? FieldSchema($0.name, $0.value, $0.description, needs: "from") : $0 })
     }
 }
 

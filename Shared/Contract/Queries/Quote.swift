@@ -32,14 +32,28 @@ public struct QuoteRequest: TableMessage {
     package static let fields =
         [
             MessageField("destination", required: \Self.destination, Rules.destination),
-            MessageField("has_pet", withDefault: \Self.hasPet, Rules.flag),
-            MessageField("has_promotion", withDefault: \Self.hasPromotion, Rules.flag),
-            MessageField("flight_id", \Self.flightID, Rules.flightID),
+            MessageField("has_pet", withDefault: \Self.hasPet, Rules.option, "Whether the passenger takes a pet."),
+            MessageField(
+                "has_promotion", withDefault: \Self.hasPromotion, Rules.option,
+                "Whether the passenger claims the promotion."),
+            MessageField(
+                "flight_id", \Self.flightID, Rules.flightID,
+                "If given, the reply also says whether this flight could be booked now. null counts as absent."),
         ] + partyFields
 
     private static let partyFields = [
-        MessageField("seats", \Self.seats, .integer(BookingGroup.sizes)),
-        MessageField("replaced_seats", \Self.replacedSeats, .integer(0...BookingGroup.sizes.upperBound)),
+        MessageField(
+            "seats", \Self.seats, .integer(BookingGroup.sizes),
+            """
+            The size of the party, by default 1. The reply has the price of one of its seats, which all cost what the \
+            last of them costs.
+            """),
+        MessageField(
+            "replaced_seats", \Self.replacedSeats, .integer(0...BookingGroup.sizes.upperBound),
+            """
+            The seats on the same flight that the party gives up in a trip.exchange. They do not count in the flight's \
+            load.
+            """),
     ]
 
     /// Parses and validates a message body.
@@ -59,6 +73,20 @@ public struct QuoteRequest: TableMessage {
         problems += fields.unknown
         guard problems.isEmpty else { throw .invalid(problems) }
         return QuoteRequest(&fields)
+    }
+
+    package static var schema: JSONSchema {
+        let others = BookingRequest.fieldSchemas.filter { !(fieldNames + ["request_id", "hold_id"]).contains($0.name) }
+        let noEffect = "Has no effect on the quote."
+        let id = FieldSchema(
+            "request_id", neverNull: [:], "Has no effect, so that the body of a request can be sent as it is.")
+        let meanings = ["email": noEffect, "expected_total": noEffect, "unless_seated": noEffect]
+        let description = """
+            Get the price of a booking without making it. The body is a booking.request without hold_id, and with the \
+            size of the party. Only the destination is required; other fields are checked if they are present.
+            """
+        return JSONSchema.object(fieldSchemas + others.map { $0.with(.optional) }.describing(meanings) + [id])
+            .merging(["description": description])
     }
 }
 

@@ -15,8 +15,10 @@ public struct ChangesQuery: TableMessage {
     public init(flightID: String) { self.flightID = flightID }
 
     package static let fields = [
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField("flight_id", \Self.flightID, Rules.flightID),
+        MessageField(
+            "destination", \Self.destination, Rules.destination,
+            "The changes to this destination. Give either this field or flight_id."),
+        MessageField("flight_id", \Self.flightID, Rules.flightID, "The changes to this flight."),
         MessageField("after", \Self.after, Rules.numericCursor),
     ]
 

@@ -35,10 +35,16 @@ public struct SalesQuery: TableMessage {
     public var departureDays: ClosedRange<Day>? { Day.range(departsFrom, departsTo) }
 
     package static let fields = [
-        MessageField(from: \Self.from, to: \.to),
-        MessageField(prefix: "departs_", from: \Self.departsFrom, to: \.departsTo),
-        MessageField("publisher", \Self.publisher, Rules.publisher),
-        MessageField("destination", \Self.destination, Rules.destination),
+        MessageField(
+            from: \Self.from, to: \.to,
+            "Only the sales and refunds of this day or later. Without a range, the reply has the whole ledger."),
+        MessageField(
+            prefix: "departs_", from: \Self.departsFrom, to: \.departsTo,
+            "Selects the bookings whose current flight departs on this day or later, in the time zone of its origin."),
+        MessageField(
+            "publisher", \Self.publisher, Rules.publisher,
+            "Only the bookings of this publisher. A publisher's name in the routing key overrides it."),
+        MessageField("destination", \Self.destination, Rules.destination, "Only the bookings to this destination."),
         MessageField("after", \Self.after, LedgerCursor.rule),
     ]
 }

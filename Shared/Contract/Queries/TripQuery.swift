@@ -27,11 +27,13 @@ public struct TripQuery: TableMessage {
     public init(bookingNumber: Int) { self.bookingNumber = bookingNumber }
 
     package static let fields = [
-        MessageField("group_id", \Self.groupID, Rules.requestID),
-        MessageField("request_id", \Self.requestID, Rules.requestID),
-        MessageField("booking_number", \Self.bookingNumber, .integer(1...Contract.maxPosition)),
+        MessageField("group_id", \Self.groupID, Rules.groupID, "The trip's group."),
+        MessageField("request_id", \Self.requestID, Rules.requestID, "Any booking of the trip."),
+        MessageField(
+            "booking_number", \Self.bookingNumber, .integer(1...Contract.maxPosition),
+            "The number of any booking of the trip."),
         MessageField("after", \Self.after, Rules.numericCursor),
-        MessageField("with_numeric_ids", \Self.withNumericIDs, Rules.flag),
+        MessageField("with_numeric_ids", \Self.withNumericIDs, Rules.option, "Asks for has_numeric_ids."),
     ]
 
     /// Parses and validates a message body.

@@ -49,6 +49,7 @@ extension Rule<Percentage> {
     static func percentage(_ limits: ClosedRange<Int>) -> Rule {
         Rule(
             expectation: "a number from \(limits.lowerBound) to \(limits.upperBound) with up to two decimals",
+            schema: ["type": "number", "minimum": limits.lowerBound, "maximum": limits.upperBound],
             problemCode: { value in
                 guard let number = value.number else { return .wrongType }
                 return number.hundredfold.isInteger ? .outOfRange : .malformed

@@ -8,7 +8,10 @@ package struct TariffRevisionQuery: TableMessage {
 
     package init(revision: Int?) { self.revision = revision }
 
-    package static let fields = [MessageField("revision", \Self.revision, Rules.revision)]
+    package static let fields = [
+        MessageField(
+            "revision", \Self.revision, Rules.revision, "Absent for the current revision.")
+    ]
 }
 
 /// A current or former tariff, with its author.

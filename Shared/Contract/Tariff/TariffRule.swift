@@ -61,27 +61,66 @@ public struct TariffRule: FieldTable, Decodable {
     /// Creates a rule without conditions and effects.
     public init(name: String) { self.name = name }
 
-    package static let fields = [MessageField("name", required: \Self.name, Rules.ruleName)] + conditions + effects
+    package static let fields =
+        [
+            MessageField(
+                "name", required: \Self.name, Rules.ruleName,
+                "The name by which previews and pages refer to the rule. Unique in the tariff, and not only white space."
+            )
+        ] + conditions + effects
 
     private static let conditions = [
-        MessageField("origin", \Self.origin, Rules.destination),
-        MessageField("destination", \Self.destination, Rules.destination),
-        MessageField("departs_from", \Self.departsFrom, Rules.realDay),
-        MessageField("departs_to", \Self.departsTo, Rules.realDay),
-        MessageField("weekdays", \Self.weekdays, Rules.weekdays),
-        MessageField("sold_from", \Self.soldFrom, Rules.time),
-        MessageField("sold_until", \Self.soldUntil, Rules.time),
-        MessageField("within_days", \Self.withinDays, .integer(0...100_000)),
-        MessageField("load_above", \Self.loadAbove, .integer(0...99)),
+        MessageField(
+            "origin", \Self.origin, Rules.destination,
+            "Condition: the flight departs from this place, whatever its letter case and accents."),
+        MessageField(
+            "destination", \Self.destination, Rules.destination,
+            "Condition: the sale is to this place, whatever its letter case and accents."),
+        MessageField(
+            "departs_from", \Self.departsFrom, Rules.realDay,
+            """
+            Condition: the flight departs on this day or later. Days are in the origin's time zone, or else in \
+            REPORT_TIME_ZONE.
+            """),
+        MessageField(
+            "departs_to", \Self.departsTo, Rules.realDay, "Condition: the flight departs on this day or earlier."),
+        MessageField("weekdays", \Self.weekdays, Rules.weekdays, "Condition: the flight departs on one of these days."),
+        MessageField(
+            "sold_from", \Self.soldFrom, Rules.time,
+            "Condition: the seat is sold at this time or later, by the database's clock."),
+        MessageField("sold_until", \Self.soldUntil, Rules.time, "Condition: the seat is sold before this time."),
+        MessageField(
+            "within_days", \Self.withinDays, .integer(0...100_000),
+            "Condition: the seat is sold at most so many times 24 hours before the departure."),
+        MessageField(
+            "load_above", \Self.loadAbove, .integer(0...99),
+            """
+            Condition: the flight's taken and held seats, with those of this sale, are more than this percentage of \
+            its seats.
+            """),
     ]
 
     private static let effects = [
-        MessageField("base_fare", \Self.baseFare, Rules.amount),
-        MessageField("tax", \Self.tax, Rules.amount),
-        MessageField("pet_tax", \Self.petTax, Rules.amount),
-        MessageField("percent", \Self.percent, .percentage(percentLimits)),
-        MessageField("tax_percent", \Self.taxPercent, .percentage(0...100)),
-        MessageField("promotion", \Self.promotion, .percentage(0...100)),
+        MessageField(
+            "base_fare", \Self.baseFare, Rules.amount,
+            "Effect: the fare, unless the flight has its own. In the minor unit."),
+        MessageField(
+            "tax", \Self.tax, Rules.amount, "Effect: the tax, unless the flight has its own. In the minor unit."),
+        MessageField(
+            "pet_tax", \Self.petTax, Rules.amount,
+            "Effect: the pet tax, unless the flight has its own. In the minor unit."),
+        MessageField(
+            "percent", \Self.percent, .percentage(percentLimits),
+            "Effect: changes the fare by this percentage. Percentages have up to two decimals."),
+        MessageField(
+            "tax_percent", \Self.taxPercent, .percentage(0...100),
+            "Effect: adds this percentage of the fare to the tax."),
+        MessageField(
+            "promotion", \Self.promotion, .percentage(0...100),
+            """
+            Effect: the percentage of the fare that the promotion deducts. Unless it is 10, shops must use the \
+            `promotion_discount` of a hold.
+            """),
     ]
 
     /// Decodes a rule of a reply. Unknown fields are ignored.
@@ -127,8 +166,13 @@ public struct TariffRule: FieldTable, Decodable {
 }
 
 extension Rules {
+    /// Unicode's white space, for a character class. `\s` means other characters in each language.
+    private static let whiteSpace =
+        "\t-\r \u{85}\u{A0}\u{1680}\u{2000}-\u{200A}\u{2028}\u{2029}\u{202F}\u{205F}\u{3000}"
+
     fileprivate static let ruleName = Rule<String>(
         expectation: "\(Rule.text(1...100).expectation), and not only white space",
+        schema: Rule.text(1...100).schema.merging(["pattern": #"^[^\x00]*[^\#(whiteSpace)\x00][^\x00]*$"#]),
         problemCode: Rule.text(1...100).problemCode
     ) {
         Rule.text(1...100).read($0).flatMap { Text.trimmed($0).isEmpty ? nil : $0 }
@@ -136,6 +180,7 @@ extension Rules {
 
     fileprivate static let weekdays = Rule<[TariffRule.Weekday]>(
         expectation: "a list of one or more of mon, tue, wed, thu, fri, sat, sun",
+        schema: JSONSchema.list(of: .oneOf(TariffRule.Weekday.allCases.map(\.rawValue))).merging(["minItems": 1]),
         problemCode: { $0.array.map { $0.isEmpty ? .tooShort : .notAllowed } ?? .wrongType }
     ) { value in
         guard let values = value.array, !values.isEmpty else { return nil }

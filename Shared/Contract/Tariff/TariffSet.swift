@@ -24,10 +24,19 @@ public struct TariffSet: TableMessage {
         self.replaces = replaces
     }
 
+    private static let roundingUnit = Rule.integer(1...Contract.amounts.upperBound).publishing(
+        default: Tariff.empty.roundTo)
+
     package static let fields = [
-        MessageField("rules", list: \Self.rules, .objects(0...maxRules, each: "a rule")),
-        MessageField("round_to", \Self.roundTo, .integer(1...Contract.amounts.upperBound)),
-        MessageField("replaces", \Self.replaces, Rules.revision),
+        MessageField(
+            "rules", list: \Self.rules, .objects(0...maxRules, each: "a rule"),
+            "The rules in their order. An empty list removes the tariff."),
+        MessageField(
+            "round_to", \Self.roundTo, roundingUnit,
+            "A fare that a percentage has changed is rounded to a multiple of this amount, in the minor unit."),
+        MessageField(
+            "replaces", \Self.replaces, Rules.revision,
+            "The revision that the sender has edited. If the stored revision differs, the reply is tariff_changed."),
     ]
 
     /// Parses and validates a message body.

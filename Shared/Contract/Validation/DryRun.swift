@@ -3,7 +3,8 @@
 /// `preview` and `dry_run` are two names of the flag. Unlike for other fields, every member with either name counts, in
 /// any spelling. If the members disagree, true wins.
 enum DryRun {
-    private static let foldedNames = ["preview", "dry_run"].map(Spellings.folded)
+    static let names = ["preview", "dry_run"]
+    private static let foldedNames = names.map(Spellings.folded)
 
     static func isName(_ name: String) -> Bool { foldedNames.contains(Spellings.folded(name)) }
 

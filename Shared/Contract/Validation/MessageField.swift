@@ -1,4 +1,7 @@
-/// An entry in a ``FieldTable``, which links a JSON name to a property and a validation rule.
+/// An entry in a ``FieldTable``, which links a JSON name to a property, a validation rule and a description.
+///
+/// The description goes into the message's schema and into the message reference. A field needs none if the definition
+/// of its value in common.json says everything.
 package struct MessageField<Message>: Sendable {
     typealias Property<Value> = any WritableKeyPath<Message, Value> & Sendable
 
@@ -12,49 +15,63 @@ package struct MessageField<Message>: Sendable {
     private(set) var write: @Sendable (Message, inout KeyedEncodingContainer<FieldName>) throws -> Void
     /// Returns the text that represents the field's value in comparisons and hashes; nil if the field is absent.
     let comparisonText: @Sendable (Message) -> String?
+    /// What the message's schema says about each field that this entry reads.
+    private(set) var schemas: [FieldSchema]
 
     func isRemoved(by message: Message) -> Bool { removal?.isRemoved(message) == true }
 
     /// A field that may be missing or null.
-    init<Value: Encodable>(_ name: String, _ property: Property<Value?>, _ rule: Rule<Value>) {
+    init<Value: Encodable>(
+        _ name: String, _ property: Property<Value?>, _ rule: Rule<Value>, _ description: String? = nil
+    ) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, rule.schema, description)]
         read = { if let value = $0.optional(name, rule) { $1[keyPath: property] = value } }
         write = { if let value = $0[keyPath: property] { try $1.write(value, as: name) } }
         comparisonText = { $0[keyPath: property].map(rule.comparisonText) }
     }
 
     /// An optional text, for which forms send an empty string if it has no value.
-    init(_ name: String, unlessBlank property: Property<String?>, _ rule: Rule<String>) {
-        self.init(name, property, rule)
+    init(_ name: String, unlessBlank property: Property<String?>, _ rule: Rule<String>, _ description: String? = nil) {
+        self.init(name, property, rule, description)
         read = { if let value = $0.optional(name, unlessBlank: rule) { $1[keyPath: property] = value } }
     }
 
     /// A field that keeps its stored value if it is missing. That value cannot be removed, so null is refused.
-    init<Value: Encodable>(_ name: String, neverNull property: Property<Value?>, _ rule: Rule<Value>) {
+    init<Value: Encodable>(
+        _ name: String, neverNull property: Property<Value?>, _ rule: Rule<Value>, _ description: String? = nil
+    ) {
         self.init(name, property, rule)
+        schemas = [FieldSchema(name, neverNull: rule.schema, description)]
         read = { if $0[name] != nil { $1[keyPath: property] = $0.required(name, rule) } }
     }
 
     /// A field that is read, but never written.
-    init<Value: Encodable>(_ name: String, readOnly property: Property<Value?>, _ rule: Rule<Value>) {
-        self.init(name, property, rule)
+    init<Value: Encodable>(
+        _ name: String, readOnly property: Property<Value?>, _ rule: Rule<Value>, _ description: String
+    ) {
+        self.init(name, property, rule, description)
         write = { _, _ in }
     }
 
     /// A flag that counts as false if it is missing or null.
-    init(_ name: String, falseIfOmitted property: Property<Bool?>) {
+    init(_ name: String, falseIfOmitted property: Property<Bool?>, _ description: String) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, Rules.option.schema, description)]
         read = { $1[keyPath: property] = $0.optional(name, Rules.flag) }
         write = { if let flag = $0[keyPath: property] { try $1.write(flag, as: name) } }
         comparisonText = { Rules.flag.comparisonText($0[keyPath: property] ?? false) }
     }
 
     /// A field that keeps its stored value if it is missing or null, and that can be named in a list of removals.
-    init<Value: Encodable>(_ name: String, update property: Property<FieldUpdate<Value>>, _ rule: Rule<Value>) {
+    init<Value: Encodable>(
+        _ name: String, update property: Property<FieldUpdate<Value>>, _ rule: Rule<Value>, _ description: String? = nil
+    ) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, rule.schema, description)]
         read = { if let value = $0.optional(name, rule) { $1[keyPath: property] = .set(value) } }
         write = { if case .set(let value) = $0[keyPath: property] { try $1.write(value, as: name) } }
         comparisonText = { $0[keyPath: property].applied(to: nil).map(rule.comparisonText) }
@@ -67,6 +84,8 @@ package struct MessageField<Message>: Sendable {
         self.name = name
         property = nulls
         let rule = Rule.names(among: removable.map(\.name))
+        let description = "The fields whose stored values are removed. The command must not have a value for them."
+        schemas = [FieldSchema(name, rule.schema, description)]
         read = { fields, message in
             let removed = fields.optional(name, rule) ?? []
             for field in removable {
@@ -88,9 +107,12 @@ package struct MessageField<Message>: Sendable {
     }
 
     /// A required list of objects that have a table of their own.
-    init<Element: FieldTable>(_ name: String, list property: Property<[Element]>, _ rule: Rule<[JSON.Object]>) {
+    init<Element: FieldTable>(
+        _ name: String, list property: Property<[Element]>, _ rule: Rule<[JSON.Object]>, _ description: String
+    ) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, required: rule.schema.merging(["items": Element.schema]), description)]
         read = { fields, message in
             let objects = fields.required(name, rule) ?? []
             message[keyPath: property] = fields.elements(objects, of: name)
@@ -100,9 +122,12 @@ package struct MessageField<Message>: Sendable {
     }
 
     /// An optional list of objects that have a table of their own.
-    init<Element: FieldTable>(_ name: String, list property: Property<[Element]?>, _ rule: Rule<[JSON.Object]>) {
+    init<Element: FieldTable>(
+        _ name: String, list property: Property<[Element]?>, _ rule: Rule<[JSON.Object]>, _ description: String
+    ) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, rule.schema.merging(["items": Element.schema]), description)]
         read = { fields, message in
             guard let objects = fields.optional(name, rule) else { return }
             message[keyPath: property] = fields.elements(objects, of: name) as [Element]
@@ -116,10 +141,12 @@ package struct MessageField<Message>: Sendable {
     /// An optional object with these fields.
     /// - Parameter empty: the value of an object without members.
     init<Part: Encodable & Sendable>(
-        _ name: String, object property: Property<Part?>, empty: Part, _ members: [MessageField<Part>]
+        _ name: String, object property: Property<Part?>, empty: Part, _ members: [MessageField<Part>],
+        _ description: String
     ) {
         self.name = name
         self.property = property
+        schemas = [FieldSchema(name, JSONSchema.object(members.flatMap(\.schemas)), description)]
         read = { fields, message in
             guard let object = fields.optional(name, Rules.object) else { return }
             var nested = Fields(object, named: members.map(\.name))
@@ -133,13 +160,18 @@ package struct MessageField<Message>: Sendable {
     }
 
     /// An optional field with one text, or a list of different texts. A single text is written without a list.
-    init(_ name: String, oneOrList property: Property<[String]>, upTo limit: Int, _ rule: Rule<String>) {
+    init(
+        _ name: String, oneOrList property: Property<[String]>, upTo limit: Int, _ rule: Rule<String>,
+        _ description: String
+    ) {
         self.name = name
         self.property = property
+        let list = Rule.distinct(1...limit, rule)
+        let forms: JSONSchema = ["anyOf": [rule.schema, list.schema]]
+        schemas = [FieldSchema(name, forms, description)]
         read = { fields, message in
             let isList = fields[name]?.isContainer == true
-            let texts =
-                isList ? fields.optional(name, .distinct(1...limit, rule)) : fields.optional(name, rule).map { [$0] }
+            let texts = isList ? fields.optional(name, list) : fields.optional(name, rule).map { [$0] }
             message[keyPath: property] = texts ?? []
         }
         write = { message, container in
@@ -151,13 +183,17 @@ package struct MessageField<Message>: Sendable {
     }
 
     /// A required field.
-    init<Value: Encodable>(_ name: String, required property: Property<Value>, _ rule: Rule<Value>) {
-        self.init(name, property, rule) { $0.required(name, rule) }
+    init<Value: Encodable>(
+        _ name: String, required property: Property<Value>, _ rule: Rule<Value>, _ description: String? = nil
+    ) {
+        self.init(FieldSchema(name, required: rule.schema, description), property, rule) { $0.required(name, rule) }
     }
 
     /// A field whose property keeps its default if the field is missing or null.
-    init<Value: Encodable>(_ name: String, withDefault property: Property<Value>, _ rule: Rule<Value>) {
-        self.init(name, property, rule) { $0.optional(name, rule) }
+    init<Value: Encodable>(
+        _ name: String, withDefault property: Property<Value>, _ rule: Rule<Value>, _ description: String? = nil
+    ) {
+        self.init(FieldSchema(name, rule.schema, description), property, rule) { $0.optional(name, rule) }
     }
 
     /// The ``DryRun`` flag of a command that supports dry runs. It is read under both of its names, and written as
@@ -165,6 +201,10 @@ package struct MessageField<Message>: Sendable {
     init(_ name: String, dryRun property: Property<Bool?>) {
         self.name = name
         self.property = property
+        schemas = DryRun.names.map {
+            let description = $0 == name ? "Only report what would happen." : "Another name for \(name)."
+            return FieldSchema($0, Rules.flag.schema, description)
+        }
         read = { $1[keyPath: property] = DryRun.read(&$0) }
         write = { if let flag = $0[keyPath: property] { try $1.write(flag, as: name) } }
         comparisonText = { $0[keyPath: property].map(Rules.flag.comparisonText) }
@@ -175,18 +215,24 @@ package struct MessageField<Message>: Sendable {
         name = field.name
         pairedName = field.pairedName
         property = part
+        schemas = field.schemas
         read = { field.read(&$0, &$1[keyPath: part]) }
         write = { try field.write($0[keyPath: part], &$1) }
         comparisonText = { field.comparisonText($0[keyPath: part]) }
     }
 
     /// The range of days in the fields `from` and `to`, which must be given together.
-    /// - Parameter prefix: precedes both names.
-    init(prefix: String = "", from: Property<Day?>, to: Property<Day?>) {
+    /// - Parameters:
+    ///   - prefix: precedes both names.
+    ///   - description: describes the first day.
+    init(prefix: String = "", from: Property<Day?>, to: Property<Day?>, _ description: String? = nil) {
         let (first, last) = (prefix + "from", prefix + "to")
         name = first
         pairedName = last
         property = from
+        let day = Rules.day.schema
+        let end = "The last day of the range, not before `\(first)`. Give both fields or neither."
+        schemas = [FieldSchema(first, day, description, needs: last), FieldSchema(last, day, end, needs: first)]
         read = {
             let days = $0.days(from: first, to: last)
             $1[keyPath: from] = days?.lowerBound
@@ -200,11 +246,13 @@ package struct MessageField<Message>: Sendable {
     }
 
     private init<Value: Encodable>(
-        _ name: String, _ property: Property<Value>, _ rule: Rule<Value>,
+        _ schema: FieldSchema, _ property: Property<Value>, _ rule: Rule<Value>,
         take: @escaping @Sendable (inout Fields) -> Value?
     ) {
+        let name = schema.name
         self.name = name
         self.property = property
+        schemas = [schema]
         read = { if let value = take(&$0) { $1[keyPath: property] = value } }
         write = { try $1.write($0[keyPath: property], as: name) }
         comparisonText = { rule.comparisonText($0[keyPath: property]) }

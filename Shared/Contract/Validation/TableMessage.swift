@@ -1,5 +1,5 @@
-/// A value that is parsed, validated and encoded according to one table of its fields.
-package protocol FieldTable: Encodable, Sendable, Equatable {
+/// A value that is parsed, validated, encoded and documented according to one table of its fields.
+package protocol FieldTable: SchemaSource, Encodable, Sendable, Equatable {
     /// Creates a value with default properties, which parsing then fills in.
     init()
     /// The name and validation rule of each JSON field, in the order in which the fields are encoded.
@@ -19,6 +19,10 @@ extension FieldTable {
         }
         return names
     }
+
+    static var fieldSchemas: [FieldSchema] { fields.flatMap(\.schemas) }
+
+    package static var schema: JSONSchema { .object(fieldSchemas) }
 
     /// Creates a value from the valid fields, and records the problems of the invalid fields in `fields`.
     init(_ fields: inout Fields) {

@@ -1,4 +1,5 @@
-// Prints the route table or the topology as JSON, which is the input of the generators: see `./dev generate`.
+// Prints the JSON files in Shared/AsyncAPI that are derived from the contract: the route table, the topology and the
+// schemas of the field tables. `./dev generate` stores them, and they are the input of the other generators.
 import CarameloContract
 import Glibc
 
@@ -20,7 +21,12 @@ case ["topology"]:
         "bindings": \(jsonArray(topology.bindings.map(BindingRow.init))),
         "retries": \(jsonArray([false, true].flatMap(RetryRow.rows)))}
         """)
-default:
-    print("usage: caramelo-routes [routes | topology]")
-    exit(64)
+case ["list"]:
+    print((["routes", "topology"] + SchemaFile.all.map(\.path)).joined(separator: "\n"))
+case let arguments:
+    guard let file = SchemaFile.all.first(where: { arguments == [$0.path] }) else {
+        print("usage: caramelo-routes [list | routes | topology | schemas/KEY]")
+        exit(64)
+    }
+    print(try file.text())
 }
