@@ -27,3 +27,8 @@ extension SalesQuery: Answerable {
     /// The routing key, `query.sales`.
     public static var routingKey: String { RoutingKey.querySales }
 }
+
+extension LoadsQuery: Answerable {
+    package typealias Reply = LoadList
+    package static var routingKey: String { RoutingKey.queryLoads }
+}

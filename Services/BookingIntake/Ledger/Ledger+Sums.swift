@@ -25,11 +25,7 @@ extension Ledger {
                 encode(sha256(convert_to(ROW(origin, destination, publisher)::text, 'UTF8')), 'hex') AS place
             WHERE place > \(cursor ?? "") ORDER BY place LIMIT \(constant: Listing.maxPageSize + 1)
             """)
-        let lines = try rows.prefix(Listing.maxPageSize).map { row in
-            try LedgerSubtotal(
-                route: RouteRevenue(row), publisher: row.optionalString("publisher"), fare: row.int("base_fare"),
-                discount: row.int("discount"), tax: row.int("tax"), pets: row.int("pet_tax"))
-        }
+        let lines = try rows.prefix(Listing.maxPageSize).map { try LedgerSubtotal($0) }
         let count = Page.count(of: lines)
         return LedgerSubtotals(
             lines: Array(lines.prefix(count)), currency: database.currency.code,
@@ -62,6 +58,14 @@ extension Ledger {
                 FROM \(entries()) WHERE \(matchesFilters) GROUP BY 1, 2, 3, 4, 5) subtotals
             GROUP BY 1, 2, 3) sums
             """
+    }
+}
+
+extension LedgerSubtotal {
+    init(_ row: PostgresRow) throws(PostgresError) {
+        try self.init(
+            route: RouteRevenue(row), publisher: row.optionalString("publisher"), fare: row.int("base_fare"),
+            discount: row.int("discount"), tax: row.int("tax"), pets: row.int("pet_tax"))
     }
 }
 

@@ -9,6 +9,7 @@ import CarameloTime
 struct Ledger {
     private let query: SalesQuery
     private let period: Range<Timestamp>?
+    private var travel: TravelPeriod?
 
     /// The maximum number of entries that are scanned for one page, because only a few of very many entries may match
     /// the filters.
@@ -21,14 +22,17 @@ struct Ledger {
         period = query.days.map { clock.time(of: $0) }
     }
 
-    /// Handles `query.sales` and `query.revenue`.
+    /// Handles `query.sales`, `query.revenue` and `query.loads`.
     static func handlers(database: Database, clock: LocalClock) -> [Handler] {
         [
             Handler(\.querySales) { query in
                 var filter = query.message
                 if let publisher = query.publisher { filter.publisher = publisher }
-                return query.reply(try await Ledger(filter, clock).page(in: database, for: query.publisher))
+                var ledger = Ledger(filter, clock)
+                ledger.travel = try await TravelPeriod.read(filter.departureDays, clock: clock, in: database)
+                return query.reply(try await ledger.page(in: database, for: query.publisher))
             },
+            Loads.handler(database: database, clock: clock),
             Handler(\.queryRevenue) { query in
                 let ledger = Ledger(query.message.ledger, clock)
                 guard let by = query.message.by else { return query.reply(try await ledger.revenue(in: database)) }
@@ -110,9 +114,14 @@ struct Ledger {
 
     /// The query's filters. As in the report, a test destination counts only if the query names that destination.
     var matchesFilters: PostgresStatement {
-        let destination: PostgresStatement =
+        var filter: PostgresStatement =
             query.destination.map { "destination = \($0)" } ?? Listing.isNotForTests("destination")
-        return query.publisher.map { "(\(destination) AND publisher = \($0)) IS TRUE" } ?? "(\(destination))"
+        if let publisher = query.publisher { filter = "\(filter) AND publisher = \(publisher)" }
+        if let travel {
+            let departs: PostgresStatement = "SELECT \(travel.includesFlight) FROM flights f"
+            filter = "\(filter) AND (\(departs) WHERE f.flight_id = entries.flight_id)"
+        }
+        return query.publisher == nil && travel == nil ? "(\(filter))" : "(\(filter)) IS TRUE"
     }
 }
 

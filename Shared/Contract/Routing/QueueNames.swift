@@ -23,7 +23,7 @@ package enum QueueName {
     package static let intakeAftersales = "booking-intake.aftersales"
     /// The queue for the queries about confirmed bookings and their flights, such as `query.trip`.
     package static let intakeAftersalesQueries = "booking-intake.aftersales-queries"
-    /// The queue for `query.find`, `query.history`, `query.sales` and `query.revenue`.
+    /// The queue for `query.find`, `query.history`, `query.sales` and the ledger's sums.
     package static let intakeSearches = "booking-intake.searches"
     /// The queue for `mail.reported` and `erasure.completed`.
     package static let intakeMails = "booking-intake.mails"

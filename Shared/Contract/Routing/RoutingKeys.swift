@@ -48,6 +48,8 @@ public enum RoutingKey {
     public static let querySales = "query.sales"
     /// The query for the ledger's sums by route (``RevenueQuery``).
     package static let queryRevenue = "query.revenue"
+    /// The query for the ledger's sums and the flights' loads by date of travel (``LoadsQuery``).
+    package static let queryLoads = "query.loads"
     /// The search for bookings by number, id, e-mail address or name (``FindQuery``).
     public static let queryFind = "query.find"
     /// The query for a booking's history (``HistoryQuery``).

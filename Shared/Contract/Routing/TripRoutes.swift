@@ -91,6 +91,9 @@ package struct TripRoutes: Sendable {
                 cancellation. `from` and `to` are dates in `REPORT_TIME_ZONE`. The totals equal `sold` and `refunded` of
                 the report with the same filters.
 
+                `departs_from` and `departs_to` are dates at each flight's origin. They select the rows whose current
+                flight departs then, even if it was cancelled, and no rows without a flight.
+
                 The rows are paginated, oldest first. With a filter, a page can be empty and still have a `next`.
                 """))
 
@@ -99,5 +102,11 @@ package struct TripRoutes: Sendable {
         from: [.accountant, .operator],
         documentation: .init(
             title: "Revenue query", summary: "Sum the ledger for each route or publisher.",
+            isInternal: true))
+
+    package let queryLoads = TypedRoute(
+        .query, RoutingKey.queryLoads, LoadsQuery.read, to: QueueName.intakeSearches, from: [.accountant, .operator],
+        documentation: .init(
+            title: "Load query", summary: "Sum the ledger and the seats of the flights in a period of travel.",
             isInternal: true))
 }

@@ -33,7 +33,7 @@ def test_clerks_have_only_the_keys_of_their_tasks():
     def keys(role):
         return {route.key for route in routes.ROUTES if role in route.senders}
 
-    assert keys("accountant") == {"query.destinations", "query.report", "query.revenue", "query.sales"}
+    assert keys("accountant") == {"query.destinations", "query.loads", "query.report", "query.revenue", "query.sales"}
     assert keys("clerk") == set("""
         booking.cancel booking.change booking.group booking.group_cancel booking.request booking.resend customer.forget
         flight.cancel flight.reschedule trip.cancel trip.change trip.exchange query.alike query.booking query.destination

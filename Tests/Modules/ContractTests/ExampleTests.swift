@@ -20,7 +20,7 @@ import Testing
         "query.tariff_revision.answer": TariffRevision.self, "query.tariff_preview.answer": TariffPreview.self,
         "query.prices.answer": PriceList.self, "tariff.offers": PricingTask.self, "tariff.steps": PricingTask.self,
         "tariff.comparison": PricingTask.self, "query.publishers.answer": PublisherList.self,
-        "query.holders.answer": HolderList.self,
+        "query.holders.answer": HolderList.self, "query.loads.answer": LoadList.self,
     ]
 
     @Test("each published example survives decoding and encoding", arguments: types.keys)

@@ -40,8 +40,8 @@ stats:
   publishes: [booking.resend, dead-letter.list, figures.replay, query.ask, query.booking, query.changes, query.comments,
               query.find, query.flight, query.flights, query.health.assistant, query.health.booking-intake,
               query.health.candy-accounting, query.health.dead-letter, query.health.notifier, query.health.pricing,
-              query.health.stats, query.history, query.opinions, query.passengers, query.prices, query.revenue,
-              query.sales, query.settled, query.trip]
+              query.health.stats, query.history, query.loads, query.opinions, query.passengers, query.prices,
+              query.revenue, query.sales, query.settled, query.trip]
   exchanges: [amq.default, dead-letters, retry.*]
 notifier:
   queues: [notifier.settled, notifier.changed, notifier.resends, notifier.welcomes]
