@@ -7,16 +7,28 @@ import CarameloWorkbook
 
 /// Formats the sums as a spreadsheet or a terminal table, whose last row is the total.
 extension LedgerSummary {
+    private struct Column {
+        let name: String
+        /// Follows the name in a file.
+        var unit: String?
+        let cell: (LedgerSums) -> Spreadsheet.Cell
+
+        var heading: String { unit.map { "\(name) (\($0))" } ?? name }
+    }
+
     func sheet(clock: LocalClock) -> Spreadsheet {
-        let amounts =
-            LedgerAmount.allCases.map { $0.heading(currency, in: .english) } + Self.refundHeadings(" (\(currency))")
-        return Spreadsheet(title: "Sales", headings: subjectHeadings + Self.countHeadings + amounts, rows: rows(clock))
+        // Programs read these files, so the loads go at the end.
+        let columns = ledgerColumns + loadColumns
+        return Spreadsheet(
+            title: "Sales", headings: subjectHeadings + columns.map(\.heading), rows: rows(columns, clock))
     }
 
     func write(to output: Output, clock: LocalClock) {
-        let numbers = Self.countHeadings + LedgerAmount.allCases.map { $0.name(in: .english) } + Self.refundHeadings("")
-        var table = Table(subjectHeadings.map { .text($0.uppercased()) } + numbers.map { .number($0.uppercased()) })
-        let rows = rows(clock)
+        // Beside the loads, a terminal has no room for all sums.
+        let columns = total.load == nil ? ledgerColumns : loadColumns + [column(of: .tax), column(of: .total)]
+        let names = columns.map { $0.unit == "%" ? $0.heading : $0.name }
+        var table = Table(subjectHeadings.map { .text($0.uppercased()) } + names.map { .number($0.uppercased()) })
+        let rows = rows(columns, clock)
         for (index, row) in rows.enumerated() {
             table.add(
                 row.map { Table.Cell($0.text(in: Currency(known: currency)), index == rows.count - 1 ? .bold : nil) })
@@ -24,11 +36,28 @@ extension LedgerSummary {
         table.write(to: output)
     }
 
-    private static let countHeadings = ["Sales", "Refunds"]
+    private var ledgerColumns: [Column] {
+        let counts = [Column(name: "Sales") { .number($0.sales) }, Column(name: "Refunds") { .number($0.refunds) }]
+        let refunds = [
+            Column(name: "Exchanges") { .number($0.exchanges) },
+            Column(name: "Exchanged", unit: currency) { .amount($0.exchanged) },
+            Column(name: "Cancelled", unit: currency) { .amount($0.paidBack) },
+        ]
+        return counts + LedgerAmount.allCases.map { column(of: $0) } + refunds
+    }
 
-    /// The headings of the columns that split the refunds into exchanges and cancellations.
-    private static func refundHeadings(_ unit: String) -> [String] {
-        ["Exchanges", "Exchanged" + unit, "Cancelled" + unit]
+    private func column(of amount: LedgerAmount) -> Column {
+        Column(name: amount.name(in: .english), unit: currency) { .amount($0[amount]) }
+    }
+
+    /// Empty if the sums have no loads.
+    private var loadColumns: [Column] {
+        guard total.load != nil else { return [] }
+        return LoadColumn.allCases.filter { $0 != .flights || grouping != .flight }.map { figure in
+            Column(name: figure.name(in: .english), unit: figure.unit(currency)) {
+                $0.load.map(figure.cell) ?? .text("")
+            }
+        }
     }
 
     private var subjectHeadings: [String] {
@@ -39,14 +68,9 @@ extension LedgerSummary {
         }
     }
 
-    private func rows(_ clock: LocalClock) -> [[Spreadsheet.Cell]] {
+    private func rows(_ columns: [Column], _ clock: LocalClock) -> [[Spreadsheet.Cell]] {
         func row(_ texts: [String], _ sums: LedgerSums) -> [Spreadsheet.Cell] {
-            let counts: [Spreadsheet.Cell] = [.number(sums.sales), .number(sums.refunds)]
-            let amounts = LedgerAmount.allCases.map { Spreadsheet.Cell.amount(sums[$0]) }
-            let refunds: [Spreadsheet.Cell] = [
-                .number(sums.exchanges), .amount(sums.exchanged), .amount(sums.paidBack),
-            ]
-            return texts.map(Spreadsheet.Cell.text) + counts + amounts + refunds
+            texts.map(Spreadsheet.Cell.text) + columns.map { $0.cell(sums) }
         }
         let totalTexts = ["Total"] + subjectHeadings.dropFirst().map { _ in "" }
         return lines.map { row(subjectTexts(of: $0, clock), $0.sums) } + [row(totalTexts, total)]

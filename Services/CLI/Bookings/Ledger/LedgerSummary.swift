@@ -60,9 +60,18 @@ struct LedgerSummary: Encodable {
     mutating func add(_ page: LedgerSubtotals) throws(ExitCode) {
         currency = page.currency
         for line in page.lines {
-            let route = Subject(origin: line.route.origin, destination: line.route.destination)
-            let subject = grouping == .route ? route : Subject(publisher: line.publisher)
+            let subject = subject(of: line)
             try linesBySubject[subject, default: Line(subject: subject)].sums.add(line)
+            try total.add(line)
+        }
+    }
+
+    mutating func add(_ page: LoadList) throws(ExitCode) {
+        currency = page.currency
+        for line in page.lines {
+            let subject = subject(of: line.sums, flightID: line.flightID)
+            let empty = Line(subject: subject, departsAt: line.departsAt, originTimeZone: line.originTimeZone)
+            try linesBySubject[subject, default: empty].sums.add(line)
             try total.add(line)
         }
     }
@@ -85,6 +94,11 @@ struct LedgerSummary: Encodable {
         case .flight: Subject(flightID: entry.flightID, origin: entry.origin, destination: entry.destination)
         case .publisher: Subject(publisher: entry.publisher)
         }
+    }
+
+    private func subject(of line: LedgerSubtotal, flightID: String? = nil) -> Subject {
+        guard grouping != .publisher else { return Subject(publisher: line.publisher) }
+        return Subject(flightID: flightID, origin: line.route.origin, destination: line.route.destination)
     }
 
     private enum CodingKeys: String, CodingKey { case by, currency, lines, total }

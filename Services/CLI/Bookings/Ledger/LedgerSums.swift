@@ -13,6 +13,8 @@ struct LedgerSums: Encodable {
     private(set) var exchanged = 0
     private(set) var paidBack = 0
     private var amounts: [LedgerAmount: Int] = [:]
+    /// Nil unless the rows are all those of a period of travel.
+    private(set) var load: SeatLoad?
 
     subscript(amount: LedgerAmount) -> Int { amounts[amount, default: 0] }
 
@@ -46,11 +48,23 @@ struct LedgerSums: Encodable {
         for (amount, value) in parts { amounts[amount] = try Self.sum(self[amount], value) }
     }
 
+    /// - Throws: the exit status if a sum overflows.
+    mutating func add(_ line: LoadList.Line) throws(ExitCode) {
+        try add(line.sums)
+        guard let added = line.load else { return }
+        load = SeatLoad.total(of: [load, added].compactMap(\.self))
+        if load == nil { throw Self.reportOverflow() }
+    }
+
     private static func sum(_ first: Int, _ second: Int) throws(ExitCode) -> Int {
         let (sum, overflows) = first.addingReportingOverflow(second)
-        guard overflows else { return sum }
+        if overflows { throw reportOverflow() }
+        return sum
+    }
+
+    private static func reportOverflow() -> ExitCode {
         Output.error.line("bookings: the amounts are too large to be summed. Export the rows with --output.")
-        throw .failure
+        return .failure
     }
 
     /// The amounts have the same names as in a row of `query.sales`.
@@ -62,6 +76,12 @@ struct LedgerSums: Encodable {
         case total = "total_price"
         case exchanges, exchanged
         case paidBack = "paid_back"
+        case flights
+        case seats = "seats_offered"
+        case sold = "seats_sold"
+        case percent = "load_percent"
+        case averageFare = "average_fare"
+        case revenuePerSeat = "revenue_per_seat"
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -76,5 +96,11 @@ struct LedgerSums: Encodable {
         try container.encode(exchanges, forKey: .exchanges)
         try container.encode(exchanged, forKey: .exchanged)
         try container.encode(paidBack, forKey: .paidBack)
+        try container.encodeIfPresent(load?.flights, forKey: .flights)
+        try container.encodeIfPresent(load?.seats, forKey: .seats)
+        try container.encodeIfPresent(load?.sold, forKey: .sold)
+        try container.encodeIfPresent(load?.percent, forKey: .percent)
+        try container.encodeIfPresent(load?.averageFare, forKey: .averageFare)
+        try container.encodeIfPresent(load?.revenuePerSeat, forKey: .revenuePerSeat)
     }
 }

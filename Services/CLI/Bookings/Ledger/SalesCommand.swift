@@ -16,6 +16,12 @@ struct SalesCommand: AsyncParsableCommand {
             The ledger has a sale for each confirmation, and a refund with negative amounts for each cancellation, on \
             the day of that event. Without dates, the command reads the whole ledger.
 
+            --departs-from and --departs-to select the bookings whose current flight departs on these days, in its \
+            origin's time zone. --by route and --by flight then also show the seats offered and sold, the load factor, \
+            the average fare and the revenue per seat offered. Both amounts are after discounts, without taxes and pet \
+            fees. Flights without a sale count, and cancelled flights do not. These figures need all bookings of a \
+            flight, so they are omitted with --from, --to or --publisher, and for a publisher's login.
+
             A file has more columns than the terminal. An Excel file holds at most \
             \(NumberFormat.count(SpreadsheetWriter.maxWorkbookRows)) rows; CSV has no limit. With --by, --json prints \
             the sums as one object.
@@ -23,6 +29,7 @@ struct SalesCommand: AsyncParsableCommand {
             Examples:
               bookings sales --from 2026-11-01 --to 2026-11-30 --output november.xlsx
               bookings sales --from 2026-11-01 --to 2026-11-30 --by route
+              bookings sales --departs-from 2026-12-01 --departs-to 2026-12-31 --by route
               bookings sales --publisher shop-7 --by flight --json
             """)
 
@@ -32,6 +39,10 @@ struct SalesCommand: AsyncParsableCommand {
     var from: String?
     @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
     var to: String?
+    @Option(help: ArgumentHelp("Only flights from this day on; requires --departs-to.", valueName: "yyyy-mm-dd"))
+    var departsFrom: String?
+    @Option(help: ArgumentHelp("Only flights up to and including this day.", valueName: "yyyy-mm-dd"))
+    var departsTo: String?
     @Option(help: "Show the sums for each route, flight or publisher instead of the rows.")
     var by: LedgerSummary.Grouping?
     @Option(
@@ -69,7 +80,13 @@ struct SalesCommand: AsyncParsableCommand {
 
     private func sum(by grouping: LedgerSummary.Grouping, into export: SpreadsheetExport?) async throws {
         var summary = LedgerSummary(by: grouping)
-        if let pages = try await subtotals(by: grouping) {
+        let isByTravel = departsFrom != nil || departsTo != nil
+        let hasSubtotals = !isByTravel && RevenueQuery.Grouping(rawValue: grouping.rawValue) != nil
+        if isByTravel, let pages = try await sums(RoutingKey.queryLoads, by: grouping, next: \LoadList.next) {
+            for page in pages { try summary.add(page) }
+        } else if hasSubtotals,
+            let pages = try await sums(RoutingKey.queryRevenue, by: grouping, next: \LedgerSubtotals.next)
+        {
             for page in pages { try summary.add(page) }
         } else {
             try await readPages { page, _ throws(ExitCode) in try summary.add(page) }
@@ -83,21 +100,27 @@ struct SalesCommand: AsyncParsableCommand {
             Output.standard.line(Output.standard.styled(title.printable, .bold))
             summary.write(to: .standard, clock: .shown)
         }
+        if isByTravel, from != nil, grouping != .publisher {
+            Output.error.line("bookings: loads are shown only without --from and --to.")
+        }
     }
 
     /// Lets booking-intake compute the sums, which a publisher may not request.
     /// - Returns: nil if the rows must be read instead. That also explains a refusal of the options.
-    private func subtotals(by grouping: LedgerSummary.Grouping) async throws -> [LedgerSubtotals]? {
-        guard RevenueQuery.Grouping(rawValue: grouping.rawValue) != nil else { return nil }
-        return try await broker.withClient { client throws(ClientError) -> [LedgerSubtotals]? in
+    private func sums<Reply: Decodable & Sendable>(
+        _ key: String, by grouping: LedgerSummary.Grouping, next: KeyPath<Reply, String?>
+    ) async throws -> [Reply]? {
+        try await broker.withClient { client throws(ClientError) -> [Reply]? in
             guard try await client.publisher() == nil else { return nil }
-            var pages: [LedgerSubtotals] = []
+            var pages: [Reply] = []
+            var after: String?
             repeat {
-                let body = JSON.encode(query(after: pages.last?.next, by: grouping))
-                let reply = try await client.ask(RoutingKey.queryRevenue, body, timeout: broker.timeout)
-                guard case .answered(let page)? = try? Answer<LedgerSubtotals>(reply) else { return nil }
+                let reply = try await client.ask(
+                    key, JSON.encode(query(after: after, by: grouping)), timeout: broker.timeout)
+                guard case .answered(let page)? = try? Answer<Reply>(reply) else { return nil }
                 pages.append(page)
-            } while pages.last?.next != nil
+                after = page[keyPath: next]
+            } while after != nil
             if !broker.json { try await broker.requireInstallation(by: client) }
             return pages
         }
@@ -129,15 +152,18 @@ struct SalesCommand: AsyncParsableCommand {
     private func query(after: String?, by grouping: LedgerSummary.Grouping? = nil) -> Unvalidated<SalesQuery> {
         let fields = [
             "from": from, "to": to, "destination": destination, "publisher": broker.scope?.name, "after": after,
-            "by": grouping?.rawValue,
+            "departs_from": departsFrom, "departs_to": departsTo, "by": grouping?.rawValue,
         ]
         return Unvalidated(fields.mapValues { $0.map(FieldValue.text) })
     }
 
     private var title: String {
         let limits = [broker.scope.map { "of \($0.name)" }, destination.map { "to \($0)" }]
-        let days = from.flatMap { from in to.map { from == $0 ? from : "\(from) to \($0)" } }
-        return (["Sales"] + limits + [days]).compactMap(\.self).joined(separator: " ")
+        func range(_ from: String?, _ to: String?) -> String? {
+            from.flatMap { from in to.map { from == $0 ? from : "\(from) to \($0)" } }
+        }
+        let days = [range(from, to), range(departsFrom, departsTo).map { "for flights of \($0)" }]
+        return (["Sales"] + limits + days).compactMap(\.self).joined(separator: " ")
     }
 }
 
