@@ -23,6 +23,7 @@ generate_command() {
     .dev/generate/lists.py
     .dev/generate/manifests.py
     .dev/generate/messages.py
+    .dev/generate/wiring.py
     .dev/generate/schema.py
     step "The generated files are up to date; review them with git diff"
 }
@@ -37,7 +38,7 @@ check_generated() {
             status=1
         fi
     done
-    for generator in version asyncapi definitions lists messages schema; do
+    for generator in version asyncapi definitions lists messages wiring schema; do
         ".dev/generate/$generator.py" --check || status=1
     done
     ((status == 0)) || say "Error: generated files are stale; run ./dev generate"
