@@ -39,14 +39,7 @@ struct FlightTable {
             tag("td", ["class": "number"]) { times(of: flight) }
             tag("td", ["class": "number"]) { flight.totalPrice.map(context.formatter.amount) ?? "" }
             tag("td") { availability(of: flight) }
-            tag("td", ["class": "number"]) {
-                if let percent = flight.loadPercent {
-                    tag("span", ["class": "load"]) {
-                        tag("meter", ["max": "100", "value": "\(percent)", "aria-hidden": "true"]) {}
-                        context.formatter.percent(Double(percent) / 100)
-                    }
-                }
-            }
+            tag("td", ["class": "number"]) { loadMeter(flight.loadPercent, context) }
         }
     }
 
@@ -130,6 +123,16 @@ struct FlightTable {
 /// Formats a route: `Bogotá → Cali`, or only the destination if there is no origin.
 func route(from origin: String?, to destination: String) -> String {
     origin.map { "\($0) → \(destination)" } ?? destination
+}
+
+/// A load factor as a bar and a percentage; empty for nil.
+@HTMLBuilder func loadMeter(_ percent: Int?, _ context: RequestContext) -> HTML {
+    if let percent {
+        tag("span", ["class": "load"]) {
+            tag("meter", ["max": "100", "value": "\(percent)", "aria-hidden": "true"]) {}
+            context.formatter.percent(Double(percent) / 100)
+        }
+    }
 }
 
 extension Flight {

@@ -82,7 +82,7 @@ extension Pages {
     }
 
     /// The flights of all pages; nil if a page is missing.
-    private func allFlights(_ query: FlightsQuery) async throws(CommandReply) -> [Flight]? {
+    func allFlights(_ query: FlightsQuery) async throws(CommandReply) -> [Flight]? {
         var query = query
         var flights: [Flight] = []
         repeat {

@@ -46,14 +46,15 @@ struct Pages: Sendable {
         site = try WebSite(
             LocalizedText("Caramelo", "Caramelo"),
             menu: [
-                (LocalizedText("Statistics", "Estadísticas"), "/"), (LocalizedText("Revenue", "Ingresos"), "/revenue"),
+                (LocalizedText("Statistics", "Estadísticas"), "/"), (LocalizedText("Loads", "Ocupación"), "/loads"),
+                (LocalizedText("Revenue", "Ingresos"), "/revenue"),
                 (LocalizedText("Forecast", "Pronóstico"), "/forecast"),
                 (LocalizedText("Advice", "Consejos"), "/advice"), (LocalizedText("Bookings", "Reservas"), "/find"),
                 (LocalizedText("Flights", "Vuelos"), "/flights"),
                 (LocalizedText("Comments", "Comentarios"), "/comments"),
                 (LocalizedText("Health", "Estado"), "/health"),
             ] + letters, languages: [.spanish, .english],
-            style: Embedded.statistics_css + Embedded.health_css + "\(SystemPicture.style)",
+            style: Embedded.statistics_css + Embedded.loads_css + Embedded.health_css + "\(SystemPicture.style)",
             script: Embedded.follow_js, icon: Embedded.icon_svg,
             hint: LocalizedText(
                 "Without it, only the pages without personal data open, and only on the same machine. "
@@ -71,6 +72,7 @@ struct Pages: Sendable {
             site.get("/publishers", showingStatistics(publishers), for: .noPersonalData)
             site.get("/rejections", showingStatistics(rejections), for: .noPersonalData)
             site.get("/revenue", showingSales(revenue), for: .noPersonalData)
+            site.get("/loads", showingSales(loads), for: .noPersonalData)
             site.get("/forecast", showingStatistics(forecast), for: .noPersonalData)
             site.get("/advice", showingStatistics(advice), for: .noPersonalData)
             site.get("/health", health, for: .noPersonalData)

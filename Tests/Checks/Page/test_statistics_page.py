@@ -4,6 +4,7 @@ import json
 import time
 import uuid
 from typing import Any
+from urllib.parse import urlencode
 
 import pytest
 
@@ -243,6 +244,25 @@ def test_planner_sees_the_price_steps(browser, publish, request, loads, days):
     assert browser.run("['.prices .bar', '.prices [aria-current]'].map(s => document.querySelectorAll(s).length)") == [2, 1]
     heights = browser.run("[...document.querySelectorAll('.prices figure:first-child :is(.bar, .band)')].map(b => b.getBBox().height)")
     assert len(heights) >= 2 and heights == sorted(set(heights)), heights
+
+
+def test_planner_sees_the_flights_that_need_attention(browser, publish, confirming):
+    place = f"Bahía <i>{uuid.uuid4().hex[:4]}</i>"
+    publish("destination.set", {"destination": place, "base_fare": 125_000_000, "tax": 0, "pet_tax": 0})
+    for name in "empty", "full":
+        publish("flight.schedule", flight(hours=48)[1] | {"flight_id": name, "destination": place, "seats": 1})
+    path = "/loads?" + urlencode({"lang": "es", "destination": place})
+    reload_until(browser, path, "/flights?id=full")
+    with confirming(1):
+        publish("booking.request", passenger(place) | {"flight_id": "full"})
+    browser.open(path)
+    browser.assert_readable("figures-loads", "Los vuelos más vacíos", "Los vuelos más llenos", f"Medellín → {place}")
+    assert browser.run("['#emptiest a', '#fullest a'].map(s => document.querySelector(s).innerText)") == ["empty", "full"]
+    browser.press("English")
+    browser.press("Next 7")
+    browser.assert_readable("figures-loads-english", f"Only {place}", "50%", "$180,000", "$90,000")
+    browser.press(f"Medellín → {place}")
+    browser.assert_readable("figures-loads-route", "0 of 1 free", "1 of 1 free")
 
 
 def test_wrong_dates(browser):

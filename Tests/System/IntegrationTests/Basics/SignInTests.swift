@@ -74,7 +74,7 @@ struct SignInTests {
             #expect(try await local.ask("/ask", form: ["question": "a"]).status == 403)
 
             let open = ["/", "/rows?file=csv", "/destinations", "/publishers", "/rejections", "/revenue", "/forecast"]
-            for path in open + ["/advice", "/health", "/flights", "/flights?id="] {
+            for path in open + ["/advice", "/health", "/loads", "/flights", "/flights?id="] {
                 #expect(try await local.ask(path).status == 200, "\(path)")
                 #expect(try await exposed.ask(path).status == 403, "\(path)")
             }
@@ -116,7 +116,7 @@ struct SignInTests {
             let stats = system.replicas(of: "stats")[0]
             let downloads =
                 ["/export", "/letters/0123456789abcdef/body", "/replays/x/progress"].map { (letters, $0) }
-                + ["/rows", "/destinations", "/forecast", "/advice", "/flights", "/comments"].map {
+                + ["/rows", "/destinations", "/forecast", "/advice", "/loads", "/flights", "/comments"].map {
                     (stats, $0 + "?file=csv")
                 }
             for (replica, path) in downloads {
