@@ -74,7 +74,9 @@ public struct FlightSchedule: TableMessage {
             "Allow a flight with passengers to move by more than a day from the past to the future, or the reverse."),
     ]
 
-    private static let removable = [
+    private static let removable = routeFields + FlightAmount.all.map(field(of:)) + [saleEnd]
+
+    private static let routeFields = [
         MessageField(
             "origin", update: \Self.origin, Rules.destination,
             """
@@ -83,34 +85,37 @@ public struct FlightSchedule: TableMessage {
             """),
         MessageField(
             "arrives_at", update: \Self.arrivesAt, Rules.time, "The arrival time, which must be after departs_at."),
-        MessageField("base_fare", update: \Self.baseFare, Rules.amount, "Replaces the destination's fare."),
-        MessageField("tax", update: \Self.tax, Rules.amount, "Replaces the destination's tax."),
-        MessageField("pet_tax", update: \Self.petTax, Rules.amount, "Replaces the destination's pet_tax."),
-        MessageField(
-            "sale_ends_at", update: \Self.saleEndsAt, Rules.time,
-            """
-            From this time on, requests without a valid hold, new holds, and publishers' changes to this flight get \
-            sale_closed. If omitted, a stored time within the last day before the departure moves with the departure.
-            """),
     ]
 
+    private static func field(of amount: FlightAmount) -> MessageField<Self> {
+        MessageField(amount.name, update: amount.inSchedule, Rules.amount, "Replaces the destination's \(amount.name).")
+    }
+
+    private static let saleEnd = MessageField(
+        "sale_ends_at", update: \Self.saleEndsAt, Rules.time,
+        """
+        From this time on, requests without a valid hold, new holds, and publishers' changes to this flight get \
+        sale_closed. If omitted, a stored time within the last day before the departure moves with the departure.
+        """)
+
     private static let condition = MessageField(
-        "replaces", object: \Self.replaces, empty: SaleTerms(),
-        [
+        "replaces", object: \Self.replaces, empty: SaleTerms(), termFields,
+        """
+        All values of the flight as the sender has read them with query.flight, or {} for a flight that is not \
+        registered. If the stored flight differs, a command that would change it is refused with flight_changed.
+        """)
+
+    private static var termFields: [MessageField<SaleTerms>] {
+        let schedule = [
             MessageField("origin", \SaleTerms.origin, Rules.destination),
             MessageField("destination", \SaleTerms.destination, Rules.destination),
             MessageField("departs_at", \SaleTerms.departsAt, Rules.anyTime),
             MessageField("arrives_at", \SaleTerms.arrivesAt, Rules.anyTime),
             MessageField("seats", \SaleTerms.seats, Rules.seats),
-            MessageField("base_fare", \SaleTerms.baseFare, Rules.amount),
-            MessageField("tax", \SaleTerms.tax, Rules.amount),
-            MessageField("pet_tax", \SaleTerms.petTax, Rules.amount),
-            MessageField("sale_ends_at", \SaleTerms.saleEndsAt, Rules.anyTime),
-        ],
-        """
-        All values of the flight as the sender has read them with query.flight, or {} for a flight that is not \
-        registered. If the stored flight differs, a command that would change it is refused with flight_changed.
-        """)
+        ]
+        let amounts = FlightAmount.all.map { MessageField($0.name, $0.inTerms, Rules.amount) }
+        return schedule + amounts + [MessageField("sale_ends_at", \SaleTerms.saleEndsAt, Rules.anyTime)]
+    }
 
     private static func removal(of fields: [MessageField<Self>]) -> MessageField<Self> {
         MessageField("remove", removing: fields, nulls: \Self.nullFields)
@@ -134,9 +139,9 @@ public struct FlightSchedule: TableMessage {
         terms.seats = seats ?? stored?.seats
         terms.origin = origin.applied(to: stored?.origin)
         terms.arrivesAt = arrivesAt.applied(to: stored?.arrivesAt.map(delayed))
-        terms.baseFare = baseFare.applied(to: stored?.baseFare)
-        terms.tax = tax.applied(to: stored?.tax)
-        terms.petTax = petTax.applied(to: stored?.petTax)
+        for amount in FlightAmount.all {
+            terms[amount] = self[keyPath: amount.inSchedule].applied(to: stored?[keyPath: amount.inFlight])
+        }
         terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleCutoff.map(delayed) ?? stored?.saleEndsAt)
         return terms
     }
