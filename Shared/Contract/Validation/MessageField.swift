@@ -225,7 +225,7 @@ package struct MessageField<Message>: Sendable {
     /// - Parameters:
     ///   - prefix: precedes both names.
     ///   - description: describes the first day.
-    init(prefix: String = "", from: Property<Day?>, to: Property<Day?>, _ description: String? = nil) {
+    init(prefix: String = "", from: Property<Day?>, to: Property<Day?>, _ description: String) {
         let (first, last) = (prefix + "from", prefix + "to")
         name = first
         pairedName = last
