@@ -18,7 +18,6 @@ OPERATOR_CODES = {"seats_below_taken", "seats_taken", "flight_changed", "tariff_
 NOT_IN_A_QUOTE = {"invalid_request", "expired", "unknown_destination", "already_seated", "hold_used", "price_changed", "group"}
 # Other enumerations: the Swift file in Shared/Contract, the type, the schema, and the field or definition.
 ENUMERATIONS = [
-    ("Commands/Comments", "Sentiment", "query.comments", "sentiment"),
     ("Commands/Comments", "Sentiment", "query.comments.answer", "sentiment"),
     ("Commands/Comments", "CommentTopic", "query.comments.answer", "topics"),
     ("Commands/Comments", "CommentTopic", "query.opinions.answer", "complaints"),
@@ -28,8 +27,6 @@ ENUMERATIONS = [
     ("Queries/History", "Kind", "query.history.answer", "step"),
     ("Queries/Lists", "Status", "common", "booking_status"),
     ("Queries/Flight", "Status", "common", "status"),
-    ("Queries/ReportUnit", "ReportUnit", "query.report", "by"),
-    ("Tariff/TariffRule", "Weekday", "tariff.set", "weekdays"),
 ]
 
 

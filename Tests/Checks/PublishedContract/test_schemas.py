@@ -12,9 +12,9 @@ from .contract import CONTRACT
 # Only these may stand beside a $ref, because draft 07 ignores all other keywords there and draft 2020-12 does not.
 ANNOTATIONS = {"$ref", "title", "description", "default"}
 KEYWORDS = set(
-    "$schema $id $defs $ref title description default type enum const minimum maximum minLength maxLength pattern "
-    "format minItems maxItems uniqueItems items required properties patternProperties additionalProperties allOf anyOf "
-    "oneOf if then else".split()
+    "$schema $id $comment $defs $ref title description default type enum const minimum maximum minLength maxLength "
+    "pattern format minItems maxItems uniqueItems items required properties maxProperties patternProperties "
+    "additionalProperties allOf anyOf oneOf if then else".split()
 )
 
 
@@ -77,14 +77,14 @@ def test_commands_and_queries_refuse_unknown_fields(key):
             del target["colour"]
 
 
-def test_a_replacement_has_the_fields_of_a_request():
-    """JSON Schema cannot extend an object that refuses unknown fields, so the schema of an exchange repeats them."""
-    request = CONTRACT.files["schemas/booking.request.json"]
-    replacement = CONTRACT.files["schemas/trip.exchange.json"]["properties"]["requests"]["items"]
-    assert replacement["required"] == [*request["required"], "replaces"]
-    assert list(replacement["properties"]) == [*request["properties"], "replaces"]
-    inherited = {"flight_id", "has_pet", "has_promotion"}
-    assert {name for name, field in request["properties"].items() if replacement["properties"][name] != field} == inherited
+def test_every_generated_field_has_a_description():
+    generated = [name for name in CONTRACT.schema_names if "$comment" in CONTRACT.files[f"schemas/{name}.json"]]
+    assert "booking.request" in generated
+    for name in generated:
+        for place, part in _subschemas(CONTRACT.files[f"schemas/{name}.json"], name):
+            for field, declared in part.get("properties", {}).items() if part.get("type") else ():
+                forms = [declared, CONTRACT.inlined(declared.get("anyOf", [declared])[0], f"schemas/{name}.json")]
+                assert any("description" in form for form in forms), f"{place}/{field}: describe it in the field table"
 
 
 def _walk_references(node):

@@ -4,33 +4,31 @@ import Testing
 
 @testable import CarameloContract
 
-/// Compares the tables of fields with the published contract.
+/// Compares the tables of fields with their types and the published examples.
 @Suite struct TableTests {
     private static let folder = projectFile("Shared/AsyncAPI")
 
-    /// The routes whose type has a table of exactly their fields. The operations on dead letters and `query.opinions`
-    /// use only a part of their type, and `query.quote` validates more fields than it keeps.
+    /// The routes whose type has a table of exactly their fields. The operations on dead letters use only a part of
+    /// their type, and `query.quote` validates more fields than it keeps.
     private static let keys = RouteTable.all
         .filter { $0.type is any FieldTable.Type && $0.type != LetterQuestion.self }
         .map(\.key)
-        .filter { $0 != RoutingKey.queryOpinions && $0 != RoutingKey.queryQuote }
+        .filter { $0 != RoutingKey.queryQuote }
 
-    @Test("a table has the fields of its schema and of its type, and round-trips the examples", arguments: keys)
+    @Test("a table has the fields of its type, and round-trips the examples", arguments: keys)
     func agrees(message: String) throws {
         let type: any FieldTable.Type = try #require(RouteTable.find(message)?.route.type as? any FieldTable.Type)
         try check(type, schemaName(of: message))
     }
 
     /// The route's type is ``ReceivedRequest``, which has no table because it also holds invalid requests.
-    @Test("the table of booking.request agrees with its schema")
+    @Test("the table of booking.request has the fields of its type, and round-trips the examples")
     func request() throws {
         try check(BookingRequest.self, RoutingKey.bookingRequest)
     }
 
     private func check<Message: FieldTable>(_ type: Message.Type, _ message: String) throws {
-        let names = Message.fields.flatMap { $0.name == "from" ? ["from", "to"] : [$0.name] }
-        let published = try #require(try read("schemas/\(message).json")["properties"]?.object?.names)
-        #expect(Set(names + (names.contains("preview") ? ["dry_run"] : [])) == Set(published))
+        let names = Message.fieldNames
         // Two commands store their fields in a BookingChange and a FlightSchedule, whose tables are checked here.
         let properties = Mirror(reflecting: Message()).children.filter { $0.label != "problems" }
         if type != TripChange.self, type != FlightReschedule.self { #expect(names.count == properties.count) }
