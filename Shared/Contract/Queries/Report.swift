@@ -38,17 +38,36 @@ public struct Report: Codable, Sendable, Equatable {
         }
     }
 
-    /// A number of bookings, and the sum of their total prices.
+    /// A number of bookings, and the sums of their total prices, taxes and pet fees.
     public struct Sales: Codable, Sendable, Equatable {
         /// The number of bookings.
         public var count: Int
         /// The sum of the bookings' total prices, in minor units.
         public var amount: Int
+        /// The taxes in ``amount``, without pet fees; nil if release 2.0 has answered, or has counted some of these
+        /// bookings and their taxes have not been added yet.
+        public var tax: Int?
+        /// The pet fees in ``amount``; nil if ``tax`` is nil.
+        public var petTax: Int?
 
-        /// Creates the totals, which are zero by default.
+        /// Creates the totals, which are zero by default, with unknown taxes and pet fees.
         public init(count: Int = 0, amount: Int = 0) {
             self.count = count
             self.amount = amount
+        }
+
+        /// Creates the totals with their taxes and pet fees.
+        public init(count: Int, amount: Int, tax: Int, petTax: Int) {
+            self.init(count: count, amount: amount)
+            self.tax = tax
+            self.petTax = petTax
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case count
+            case amount
+            case tax
+            case petTax = "pet_tax"
         }
     }
 
@@ -84,7 +103,7 @@ public struct Report: Codable, Sendable, Equatable {
     public var bookingsCancelled = 0
     /// The value still booked: the sum of the total prices, in minor units. Later cancellations reduce it.
     public var totalCollected = 0
-    /// The sum of the taxes and pet taxes, in minor units.
+    /// The taxes and pet fees in ``totalCollected``, in minor units. Later cancellations reduce them.
     public var taxCollected = 0
     /// The sum of the promotion's discounts, in minor units.
     public var discounts = 0
@@ -224,5 +243,19 @@ public struct Report: Codable, Sendable, Equatable {
         try container.encode(currency, forKey: .currency)
         try container.encodeIfPresent(rebuilding, forKey: .rebuilding)
         try container.encodeIfPresent(periods, forKey: .periods)
+    }
+}
+
+extension Report {
+    /// The taxes of the period as in the ledger, without pet fees: those of the sales minus those of the refunds. Nil
+    /// if the report has no dates, or if a part is unknown.
+    package var netTax: Int? { net(\.tax) }
+
+    /// Like ``netTax``, for the pet fees.
+    package var netPetTax: Int? { net(\.petTax) }
+
+    private func net(_ part: (Sales) -> Int?) -> Int? {
+        guard let sold = sold.flatMap(part), let refunded = refunded.flatMap(part) else { return nil }
+        return sold - refunded
     }
 }

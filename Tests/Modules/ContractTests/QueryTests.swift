@@ -135,11 +135,12 @@ import Testing
         var period = Report()
         period.from = Day("2026-11-01")
         period.to = Day("2026-11-30")
-        period.sold = .init(count: 2, amount: 7)
+        period.sold = .init(count: 2, amount: 7, tax: 3, petTax: 1)
         period.refunded = .init()
         report.periods = [period]
         #expect(json(report).contains(#""periods":[{"from":"2026-11-01","to":"2026-11-30","bookings_confirmed":0,"#))
-        #expect(json(report).hasSuffix(#""sold":{"count":2,"amount":7},"refunded":{"count":0,"amount":0}}]}"#))
+        let sales = #""sold":{"count":2,"amount":7,"tax":3,"pet_tax":1},"refunded":{"count":0,"amount":0}}]}"#
+        #expect(json(report).hasSuffix(sales))
         #expect(try JSON.decode(Report.self, from: body(json(report))) == report)
         report.customers = nil
         #expect(!json(report).contains("customers") && !json(report).contains("preferred_destination"))
