@@ -138,6 +138,6 @@ keep_logs() {
     local kept=${2:-$local/${1##*/}-logs}
     rm -rf "$kept"
     mkdir -p "$kept"
-    (cd "$1" && find . -name '*.log' -type f -size +0 -exec cp --parents -t "$kept" {} +) || true
+    (cd "$1" && find . -name '*.log' -type f -exec cp --parents -t "$kept" {} +) || true
     say "The logs are in ${kept#"$root/"}"
 }

@@ -4,6 +4,8 @@
 # WHY" if this machine can't run it.
 
 readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/test-logs
+# Has a folder for each failure of a part. No run deletes them, because a failure may not recur.
+readonly failure_logs=$local/failure-logs
 readonly LEFT_OUT='^(skipped|unsupported): '
 # Has a line for each part that has run: its number and its duration.
 readonly durations=$local/durations.log
@@ -44,13 +46,22 @@ run_part() {
         step "Failed: $name"
         [[ -n $verbose ]] || tail -n 200 "$log"
         say "failed: $name" "$(grep -aE -m 30 '✘|FAILED|^ERROR|[Ee]rror:' "$log" || tail -n 20 "$log")" >>"$failures"
-        keep_logs "$CARAMELO_TEST_FOLDER" "$part_logs/logs"
+        keep_failure
     elif [[ -z $verbose ]]; then
         step "Ended: $name"
         grep -aE 'Test run with |^Valid: |^=+ [0-9]+ passed' "$log" | sed -E 's/^=+ | =+$//g; s/^/  /' || true
     fi
     remove_folder "$CARAMELO_TEST_FOLDER"
     say "$part_number $(duration_line $((SECONDS - start)) "$name")" >>"$durations"
+}
+
+# Keeps the logs of the current part, and its chaos report if it has one.
+keep_failure() {
+    local kept
+    mkdir -p "$failure_logs"
+    kept=$(mktemp -u "$failure_logs/$(date +%F-%H%M)-$part_group.XXXX")
+    keep_logs "$CARAMELO_TEST_FOLDER" "$kept"
+    if [[ -d $part_logs ]]; then cp -r "$part_logs/." "$kept"; fi
 }
 
 # duration_line SECONDS TEXT

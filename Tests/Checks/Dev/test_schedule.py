@@ -60,7 +60,22 @@ def test_a_failure_names_its_part_and_keeps_only_its_logs(dev_test, checkout):
     """)
     status, output, _ = dev_test("ci --jobs 2")
     assert status == 1 and "failed: faults: A\nError: of a\n" in output and "of b" not in output
-    assert {path.name for path in checkout.glob(".local/test-logs/*/logs/*")} == {"a.log", "part.log"}
+    assert {path.name for path in checkout.glob(".local/failure-logs/*/*")} == {"a.log", "part.log"}
+
+
+def test_later_runs_leave_the_logs_and_the_report_of_a_failure(dev_test, checkout):
+    declare(checkout, """
+        fuzz() {
+            cp input "$CARAMELO_TEST_FOLDER/input.log" && mkdir "$part_logs" && cp input "$part_logs/report.json" &&
+                grep -q harmless input
+        }
+        part ci fuzz none - Searching fuzz
+    """)
+    for text, status in ("", 1), ("another", 1), ("harmless", 0):
+        (checkout / "input").write_text(text)
+        assert dev_test("ci")[0] == status
+    for name in "input.log", "report.json":
+        assert sorted(path.read_text() for path in checkout.glob(f".local/failure-logs/*/{name}")) == ["", "another"]
 
 
 def test_programs_of_a_part_can_be_interrupted(checkout):
