@@ -21,10 +21,13 @@ T = TypeVar("T")
 
 
 def eventually(condition: Callable[[], T | None], what: str = "the condition holds", interval: float = 0.1) -> T:
-    """Returns the first true result of the condition. A failed `assert` in it counts as false, and explains a timeout."""
+    """Returns the first true result of the condition. A failed `assert` in it counts as false, and explains a timeout.
+
+    The pause is longer after a slow check, because many checks start programs, which compete with the services.
+    """
     deadline = time.monotonic() + HANG
     while True:
-        cause = None
+        cause, start = None, time.monotonic()
         try:
             if result := condition():
                 return result
@@ -32,7 +35,7 @@ def eventually(condition: Callable[[], T | None], what: str = "the condition hol
             cause = error
         if time.monotonic() > deadline:
             raise AssertionError(f"waited {HANG} s until {what}") from cause
-        time.sleep(interval)
+        time.sleep(max(interval, min(3 * (time.monotonic() - start), 1)))
 
 
 def require(*programs: str) -> None:
