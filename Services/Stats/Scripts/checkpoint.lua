@@ -112,8 +112,7 @@ end
 -- because a slow installation must still be audited.
 local follows_outage = get('made_at') ~= get('backlog_at') and math.abs(made_at - field('made_at')) > 2 * quiet
 if follows_outage or waiting > 1000 then redis.call('HSET', C, 'backlog_at', made_at) end
--- Only release 1.4 reads 'observed'.
-if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at, 'observed', made_at) end
+if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at) end
 local is_settled = math.abs(made_at - field('backlog_at')) >= quiet
 record_restart()
 if knows_candies and get('candy_max_age') ~= max_age then

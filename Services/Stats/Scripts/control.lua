@@ -22,11 +22,9 @@
 --   left             its missing parts: those of bookings plus those of candies
 --   asked, asked_at  the number and time of the checkpoint that requested it
 --   moved_at, tries  when its last part arrived, and how often it was requested again
---   lost_at          when a checkpoint last suggested that PostgreSQL lacks something that was counted. Releases up to
---                    1.3 report this time as a loss without observing the series.
+--   lost_at          when a checkpoint last suggested that PostgreSQL lacks something that was counted
 --   series:VHOST     the series of checkpoints from a virtual host, which series.lua describes
 --   virtual_host     the virtual host of the latest checkpoint
---   observed         'made_at' as a release after 1.3 has last seen it
 --   shared_at, shared_by
 --                    when another installation was last evident in this Redis database, and the two virtual hosts as a
 --                    JSON array. Both are deleted when the statistics start from nothing after that installation's end.

@@ -9,8 +9,7 @@
 --   number, made_at  the number and time of the latest checkpoint
 --   seen_at          when that checkpoint arrived
 --   awaited          the numbers with which recently interrupted series would resume
---   interrupted_at, interrupted_by
---                    when the latest interruption arrived, and the time of its checkpoint
+--   interrupted_at   when the latest interruption arrived
 --   suspicion        a return to a lower number during the observation period: its time 'at', and the 'awaited' number
 --   loss             a suspicion that has outlasted the period. 'has_resumed' is true if the awaited number came later.
 local MIN_CHECKPOINT_INTERVAL, MAX_AWAITED = 1000, 4
@@ -41,8 +40,7 @@ local function interrupt(series, number, made_at)
             awaited[#awaited + 1] = other
         end
     end
-    -- Only release 1.4 reads interrupted_by.
-    series.awaited, series.interrupted_at, series.interrupted_by = awaited, tonumber(now()), made_at
+    series.awaited, series.interrupted_at = awaited, tonumber(now())
     if series.loss and series.loss.awaited == number then series.loss.has_resumed = true end
     if resumes then
         series.suspicion = nil
@@ -56,8 +54,12 @@ end
 -- Adds a checkpoint to a series. Returns whether the checkpoint proves that two databases are producing checkpoints.
 local function follow(series, number, made_at, period)
     local resumes = false
-    if series.number and number ~= series.number + 1 then
-        if age(series.seen_at) < period and is_overtaken(series, number, made_at) then return false end
+    if series.number and is_overtaken(series, number, made_at) then
+        if age(series.seen_at) < period then return false end
+        -- Either the clock was set back, or an outage has delayed this checkpoint. The series continues from here, but
+        -- awaits no number: in the second case, the same database would seem to resume it.
+        series.awaited = {}
+    elseif series.number and number ~= series.number + 1 then
         resumes = interrupt(series, number, made_at)
     elseif age(series.interrupted_at) >= period then
         series.loss = series.suspicion or series.loss

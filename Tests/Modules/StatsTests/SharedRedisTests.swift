@@ -6,7 +6,9 @@ import Testing
 /// Two installations in one Redis database. Events are written as words, ten seconds apart by the databases' clocks:
 /// - `P7` and `S7`: the checkpoint 7 of production and of staging
 /// - `F7`: a copy of production's first checkpoint 7, which candy-accounting forwards late
+/// - `L7`: production's checkpoint 7, which is made now, but arrives only with the word `D7`
 /// - `wait`: the observation period passes
+/// - `outage`: the observation period passes, and no checkpoint arrives in it
 private struct Installations {
     let production: StatsHarness
     private let staging: StatsHarness
@@ -23,7 +25,7 @@ private struct Installations {
     mutating func play(_ events: String) async throws {
         for event in events.split(separator: " ") {
             guard let number = Int(event.dropFirst()) else {
-                try await passObservationPeriod()
+                try await passObservationPeriod(isOutage: event == "outage")
                 continue
             }
             time = time.advanced(bySeconds: 10)
@@ -34,6 +36,8 @@ private struct Installations {
             case "P":
                 firstCheckpoints[number] = firstCheckpoints[number] ?? checkpoint
                 try await production.deliver(checkpoint)
+            case "L": firstCheckpoints[number] = checkpoint
+            case "D": try await production.deliver(#require(firstCheckpoints[number]))
             case "S": try await staging.deliver(checkpoint)
             default:
                 try await production.deliver(#require(firstCheckpoints[number]), key: RoutingKey.figuresCheckpoint)
@@ -45,7 +49,7 @@ private struct Installations {
     var note: String? { get async throws { try await production.health().dependencies.first?.note } }
 
     /// Moves the stored arrival times a minute into the past.
-    private func passObservationPeriod() async throws {
+    private func passObservationPeriod(isOutage: Bool) async throws {
         let script = """
             for _, name in ipairs(redis.call('HKEYS', 'stats:control')) do
                 if name == 'shared_at' or name == 'lost_at' then
@@ -53,6 +57,7 @@ private struct Installations {
                 elseif name:find('^series:') then
                     local series = cjson.decode(redis.call('HGET', 'stats:control', name))
                     series.interrupted_at = series.interrupted_at and series.interrupted_at - 60000
+                    if \(isOutage) then series.seen_at = series.seen_at - 60000 end
                     redis.call('HSET', 'stats:control', name, cjson.encode(series))
                 end
             end
@@ -134,7 +139,11 @@ struct SharedRedisTests {
 
     @Test(
         "is not suspected after lost, late or moved checkpoints",
-        arguments: ["P1 P3 P5 P6", "P1 P2 F1 P3", "S1 S2 P3 P4"])
+        arguments: [
+            "P1 P3 P5 P6", "P1 P2 F1 P3", "S1 S2 P3 P4",
+            // An outage delays a checkpoint, or its repetition, beyond a later one.
+            "P5 L6 P7 outage D6 P8", "P5 P6 P7 outage D6 P8", "P5 L6 P7 L8 P9 outage D6 D8 P10",
+        ])
     func oneInstallation(events: String) async throws {
         var both = try await Installations(stagingHost: "former")
         try await both.play(events)
