@@ -35,10 +35,12 @@ extension Broker {
     func send(
         _ key: String, _ body: [UInt8], by client: BookingClient, timeout: Duration
     ) async throws(ClientError) -> [UInt8] {
-        guard let scope, case .own(let ownKey) = scope.reach(of: key) else {
-            return try await client.ask(key, body, timeout: timeout)
-        }
-        return try await client.ask(ownKey, body, timeout: timeout)
+        try await client.ask(scoped(key), body, timeout: timeout)
+    }
+
+    /// The routing key with which a message is sent.
+    func scoped(_ key: String) -> String {
+        if case .own(let ownKey)? = scope?.reach(of: key) { ownKey } else { key }
     }
 }
 

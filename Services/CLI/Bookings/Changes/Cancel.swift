@@ -31,7 +31,7 @@ struct Cancel: AsyncParsableCommand {
         if group { return try await cancelGroup(booking) }
         let target = try await naming.resolve(booking, for: confirmation, broker)
         let id = target.id
-        let lookup = try await broker.trip(TripQuery(requestID: id))
+        let lookup = try await broker.trip(TripQuery(requestID: id), before: RoutingKey.bookingCancel)
         try requireForce(if: lookup.trip?.objection(toRefunding: id))
         try confirmation.confirm(
             "Cancel", target, despite: lookup.warnings { $0.warnings(aboutCancelling: id) }, broker)
@@ -44,7 +44,8 @@ struct Cancel: AsyncParsableCommand {
     }
 
     private func cancelGroup(_ id: String) async throws {
-        try await requireForce(if: broker.trip(TripQuery(groupID: id)).trip?.objection(toRefunding: nil))
+        let lookup = try await broker.trip(TripQuery(groupID: id), before: RoutingKey.bookingGroupCancel)
+        try requireForce(if: lookup.trip?.objection(toRefunding: nil))
         try await broker.execute(GroupCancel(groupID: id, force: force ? true : nil), advice: advice) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
             guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }

@@ -74,7 +74,7 @@ struct Change: AsyncParsableCommand {
         let id = target.id
         var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
         change.phone = contact.phone
-        let lookup = try await broker.trip(TripQuery(requestID: id))
+        let lookup = try await broker.trip(TripQuery(requestID: id), before: RoutingKey.bookingChange)
         let warnings = lookup.warnings { $0.warnings(about: change) }
         let isPartOfTrip = lookup.trip != nil && !warnings.isEmpty
         try confirmation.confirm(isPartOfTrip ? "Change only" : "Change", target, despite: warnings, broker)

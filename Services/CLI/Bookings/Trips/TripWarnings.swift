@@ -113,7 +113,10 @@ enum TripLookup {
 }
 
 extension Broker {
-    func trip(_ query: TripQuery) async throws -> TripLookup {
+    /// Looks up the trip that a command affects.
+    /// - Parameter key: the command's routing key. If the login may send neither the query nor the command, the
+    ///   refusal is thrown, because accepting a warning would not help.
+    func trip(_ query: TripQuery, before key: String) async throws -> TripLookup {
         try await withClient { client throws(ClientError) -> TripLookup in
             do throws(ClientError) {
                 switch try await client.trip(query, of: publisher, timeout: timeout) {
@@ -121,8 +124,10 @@ extension Broker {
                 case .failed(let reply): return [.notFound, .invalidRequest].contains(reply.code) ? .unknown : .failed
                 }
             } catch {
+                guard case .refused = error else { return .failed }
+                guard try await client.maySend(scoped(key)) else { throw error }
                 // The error names the login that is needed.
-                if case .refused = error { ConfirmationPrompt.warn([error.description]) }
+                ConfirmationPrompt.warn([error.description])
                 return .failed
             }
         }
