@@ -56,7 +56,8 @@ struct DiagnosisTests {
         let logs = await logs(testbed)
         let detection = Task {
             while faults(session).count == earlier { try await Task.sleep(for: .milliseconds(100)) }
-            return session.timeline.now - start
+            let report = session.healthWatch.history?.latest.map { HealthReport($0.replies, in: .english) }
+            return (seconds: session.timeline.now - start, findings: report?.findings.map(\.text) ?? [])
         }
         try await one.perform(testbed)
         try await waitForCalm(session)
@@ -64,11 +65,13 @@ struct DiagnosisTests {
 
         let found = faults(session).dropFirst(earlier)
         let texts = found.map { "\($0.text(in: .english)): \($0.outcome(at: 0)?(in: .english) ?? "")" }
-        let seconds = (try? await detection.value).map { String(format: "%.1f s", $0) }
+        let first = try? await detection.value
+        let seconds = first.map { String(format: "%.1f s", $0.seconds) }
         print("| \(one.name) | \(texts.joined(separator: "; ")) | \(seconds ?? "") |")
         fflush(nil)
         let subjects = found.map { $0.subject(in: .english) }
-        #expect(subjects.sorted() == (one.subjects + one.optional.filter(subjects.contains)).sorted(), "\(one.name)")
+        let expected = one.subjects + one.optional.filter(subjects.contains)
+        #expect(subjects.sorted() == expected.sorted(), "\(one.name): \(first?.findings ?? [])")
 
         let logged = zip(logs, await self.logs(testbed)).map { $1.trimmingPrefix($0) }.joined()
         let (hasWithdrawn, hasQuarantined) = (logged.contains("messages given back"), logged.contains("quarantining"))
