@@ -45,14 +45,14 @@ struct DeltaSet: Sendable {
 /// the sum of several confirmations.
 struct Delta: Sendable {
     /// The number of script arguments per delta.
-    static let argumentCount = 21
+    static let argumentCount = 22
 
     /// The kind, chunk, destination, day of the booking, day of the event, and publisher.
     private let groupingKey: [String]
     /// The booking numbers.
     private var bookings: [Int]
-    /// The amount, tax, discount, pets, infants, promotions, points, bonus, first bookings and candies. Three values
-    /// for the chunk's checksums follow: the price, the time of the confirmation and the time of the event.
+    /// The amount, tax, pet fee, discount, pets, infants, promotions, points, bonus, first bookings and candies. Three
+    /// values for the chunk's checksums follow: the price, the time of the confirmation and the time of the event.
     private var values: [Int]
     /// The reason for a rejection. It is empty for an unknown reason, which keeps the number of counters small.
     private var reason = ""
@@ -77,7 +77,7 @@ struct Delta: Sendable {
         ]
         bookings = [outcome.bookingNumber]
         values = [
-            outcome.totalPrice ?? 0, (outcome.tax ?? 0) + (outcome.petTax ?? 0), outcome.discount ?? 0,
+            outcome.totalPrice ?? 0, outcome.tax ?? 0, outcome.petTax ?? 0, outcome.discount ?? 0,
             outcome.hasPet == true ? 1 : 0, outcome.passengerAge.map(Infant.isInfant) == true ? 1 : 0,
             outcome.hasPromotion == true ? 1 : 0, loyalty - bonus, bonus, outcome.firstBooking == true ? 1 : 0, 0,
             (outcome.totalPrice ?? 0) % SettledChunk.divisor, Int(settledAt.milliseconds) % SettledChunk.divisor,
@@ -95,7 +95,7 @@ struct Delta: Sendable {
         let day = clock.day(of: candies.confirmedAt).description
         groupingKey = ["candies", Self.chunk(candies.bookingNumber), candies.destination, day, day, ""]
         bookings = [candies.bookingNumber]
-        values = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
+        values = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
     }
 
     /// Creates the marker that a part of a rebuild, and the `skipped` empty parts before it, are completely counted.
@@ -103,7 +103,7 @@ struct Delta: Sendable {
     init(endOf part: Int, skipped: Int? = nil, _ kind: String) {
         groupingKey = ["part", "\(part)", kind, "", "", ""]
         bookings = []
-        values = [1 + (skipped ?? 0)] + Array(repeating: 0, count: 12)
+        values = [1 + (skipped ?? 0)] + Array(repeating: 0, count: 13)
     }
 
     private static func chunk(_ number: Int) -> String { "\(number / SettledChunk.size)" }

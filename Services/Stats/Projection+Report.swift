@@ -17,7 +17,7 @@ extension Projection {
         }
         let result = try ReportResult(ScriptResult(reply))
         var report = Report()
-        report.begin(byDates: query.days != nil)
+        if query.days != nil { report.setSales(from: result.destinations.map(\.counters)) }
         report.currency = (result.currency ?? configuredCurrency).code
         for (name, counters) in result.destinations { report.add(counters, of: name) }
         report.sortDestinations()
@@ -33,7 +33,7 @@ extension Projection {
             var period = Report()
             period.from = days.lowerBound
             period.to = days.upperBound
-            period.begin(byDates: true)
+            period.setSales(from: [counters])
             period.add(counters, of: nil)
             return period
         }
@@ -90,11 +90,19 @@ private struct Span {
 }
 
 extension Report {
-    /// Only reports with dates have `sold` and `refunded`.
-    fileprivate mutating func begin(byDates: Bool) {
-        if byDates {
-            sold = Sales()
-            refunded = Sales()
+    /// Sets `sold` and `refunded`, which only reports with dates have. Their taxes are unknown until those of every
+    /// booking are counted.
+    fileprivate mutating func setSales(from counters: [ReportResult.Counters]) {
+        func sum(_ name: String) -> Int { counters.reduce(0) { $0 + $1[name, default: 0] } }
+        sold = Sales(count: sum("bookings") + sum("cancelled"), amount: sum("collected") + sum("cancelled_amount"))
+        refunded = Sales(count: sum("refunds"), amount: sum("refunded"))
+        if sold?.count == sum("taxed_sales") {
+            sold?.tax = sum("sold_tax")
+            sold?.petTax = sum("sold_pet_tax")
+        }
+        if refunded?.count == sum("taxed_refunds") {
+            refunded?.tax = sum("refunded_tax")
+            refunded?.petTax = sum("refunded_pet_tax")
         }
     }
 
@@ -114,10 +122,6 @@ extension Report {
         candies.count += value("candies")
         candies.cost += value("candy_cost")
         loyaltyPoints += value("points")
-        sold?.count += value("bookings") + value("cancelled")
-        sold?.amount += value("collected") + value("cancelled_amount")
-        refunded?.count += value("refunds")
-        refunded?.amount += value("refunded")
         guard let destination else { return }
         for (name, count) in statistics where name.hasPrefix(Scripts.reasonPrefix) {
             addRejections(count, for: String(name.dropFirst(Scripts.reasonPrefix.count)))

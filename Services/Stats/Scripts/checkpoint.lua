@@ -172,4 +172,16 @@ for i = 17, #ARGV, 9 do
         end
     end
 end
+-- A replay adds the taxes to the events that release 2.0 has counted. It waits while the number of those events grows,
+-- because a replica of 2.0 would also take some of the replayed parts.
+if is_first_delivery and not get('missed') then
+    local untaxed, first_chunk, last_chunk = untaxed_events(last)
+    local is_growing = untaxed > field('untaxed')
+    redis.call('HSET', C, 'untaxed', untaxed)
+    if untaxed > 0 and not is_growing then
+        begin(generation, false)
+        local to = math.min((last_chunk + 1) * PARTS_OF_CHUNK - 1, last_part)
+        return ask(first_chunk * PARTS_OF_CHUNK, to, 'taxes are missing')
+    end
+end
 return reply()

@@ -34,11 +34,13 @@
 --                    the id of Redis's process at the latest checkpoint, and the first checkpoint with that id
 --   missed, missed_at
 --                    a checkpoint's recent outcomes, some of which are not counted after a restart; and since when
+--   untaxed          the number of events that lacked the ledger's taxes at the previous checkpoint
 --   sweep            the SCAN cursor for deleting the keys of earlier generations; absent if there are none
 --
 -- All other keys have the prefix 'stats:BASE:', where BASE is the field 'base':
 --   seen:KIND:CHUNK  one bit per booking number and kind of event, 32,768 per key. Booking numbers are nearly dense
---                    between their gaps, so deduplication costs one bit per event instead of a key.
+--                    between their gaps, so deduplication costs one bit per event instead of a key. The kinds 'taxed_sale'
+--                    and 'taxed_refund' record that the ledger's taxes are counted, which release 2.0 does not do.
 --   sums:CHUNK       the counts and checksums of these bookings, as in Swift's SettledChunk. 'surplus_at' is when the
 --                    counts first exceeded those of a checkpoint, whose chunk had last changed at 'surplus_of'.
 --   chunks           the chunks that have such sums, sorted

@@ -156,8 +156,8 @@ local function candies_of(chunk, place)
     return {candies = count, candy_cost = cost}
 end
 for i = 5, #ARGV, DELTA_WIDTH do
-    local kind, chunk, destination, day, day_of_change, publisher, places, amount, tax, discount, pets, infants, promotions,
-        points, bonus, firsts, candy_count, price, settled_at, occurred_at, reason =
+    local kind, chunk, destination, day, day_of_change, publisher, places, amount, tax, pet_tax, discount, pets, infants,
+        promotions, points, bonus, firsts, candy_count, price, settled_at, occurred_at, reason =
         unpack(ARGV, i, i + DELTA_WIDTH - 1)
     if kind == 'rejected' then
         if first_time(kind, chunk, places) then
@@ -182,7 +182,7 @@ for i = 5, #ARGV, DELTA_WIDTH do
         end
     else
         local _, bookings = places:gsub('%d+', '')
-        local statistics = {bookings = bookings, collected = amount, tax = tax, discounts = discount, pets = pets,
+        local statistics = {bookings = bookings, collected = amount, tax = tax + pet_tax, discounts = discount, pets = pets,
             infants = infants, promotions = promotions, points = points}
         local is_one = not are_several(places)
         local candies = is_one and candies_of(chunk, places)
@@ -213,6 +213,13 @@ for i = 5, #ARGV, DELTA_WIDTH do
                 add(from, destination, day, 1, statistics)
                 if candies then add(from, destination, day, 1, candies) end
             end
+        end
+        -- The ledger's taxes have their own bits, so that a replay adds them to the events that release 2.0 has counted.
+        if first_time('taxed_sale', chunk, places) then
+            add(from, destination, day, 1, {taxed_sales = bookings, sold_tax = tax, sold_pet_tax = pet_tax})
+        end
+        if kind == 'cancelled' and first_time('taxed_refund', chunk, places) then
+            add(from, destination, day_of_change, 1, {taxed_refunds = 1, refunded_tax = tax, refunded_pet_tax = pet_tax})
         end
     end
 end

@@ -33,6 +33,16 @@ end
 local function count_outcomes(first, last)
     return count_events('confirmed', first, last) + count_events('rejected', first, last)
 end
+-- The number of events that were counted without the ledger's taxes, and the first and last chunk that has such events.
+local function untaxed_events(last_booking)
+    local count, first, last = 0, math.huge, 0
+    for chunk in pairs(chunks_between(0, math.floor(last_booking / CHUNK_SIZE))) do
+        local function seen(kind) return redis.call('BITCOUNT', prefix() .. 'seen:' .. kind .. ':' .. chunk) end
+        local untaxed = seen('confirmed') - seen('taxed_sale') + seen('cancelled') - seen('taxed_refund')
+        if untaxed > 0 then count, first, last = count + untaxed, math.min(first, chunk), math.max(last, chunk) end
+    end
+    return count, first, last
+end
 -- The lowest booking number whose outcome or cancellation may not be counted; nil if all are counted. 'outcomes' are
 -- RecentOutcomes as 'FIRST LAST DECIDED CANCELLED…'.
 local function first_missing_event(outcomes)

@@ -40,6 +40,9 @@ struct CountingTests {
         #expect((report.candies.count, report.candies.cost) == (kept.count * 3, kept.count * 150_000))
         #expect((report.pets, report.infants, report.customers) == (kept.count, kept.count, all))
         #expect(report.loyaltyPoints == all * 500 + kept.count * 2)
+        let month = try await stats.report(ReportQuery(from: Day("2026-09-01"), to: Day("2026-09-30")))
+        #expect(month.sold?.tax == all * 30 && month.refunded?.tax == cancelled.count * 30)
+        #expect(month.netPetTax == kept.count * 4)
     }
 
     @Test("make a dead letter of an unreadable event, and count the others of its batch")

@@ -101,10 +101,11 @@ extension TestSystem {
                 }
                 #expect(try await period.figures == expectedReport(during("settled_at")).figures)
                 func sales(_ condition: String) async throws -> Report.Sales {
-                    let bookings = "FROM bookings WHERE \(condition)"
-                    return .init(
-                        count: try await stored("SELECT count(*) \(bookings)"),
-                        amount: try await stored("SELECT coalesce(sum(total_price), 0)::bigint \(bookings)"))
+                    func sum(_ value: String) async throws -> Int {
+                        try await stored("SELECT coalesce(sum(\(value)), 0)::bigint FROM bookings WHERE \(condition)")
+                    }
+                    return try await .init(
+                        count: sum("1"), amount: sum("total_price"), tax: sum("tax"), petTax: sum("pet_tax"))
                 }
                 #expect(try await period.sold == sales("status <> 'rejected' AND " + during("settled_at")))
                 #expect(try await period.refunded == sales(during("cancelled_at")))

@@ -36,7 +36,8 @@ struct BackfillTests {
             try await eventually("it is counted") { try await system.report().candies.count == 3 }
             var report = try await system.report(ReportQuery(from: day, to: day))
             #expect((report.bookingsConfirmed, report.totalCollected, report.loyaltyPoints) == (1, 9_500_000, 0))
-            #expect(report.sold == .init(count: 1, amount: 9_500_000))
+            let sale = Report.Sales(count: 1, amount: 9_500_000, tax: 500_000, petTax: 0)
+            #expect(report.sold == sale)
             #expect(try await system.report().customers == 1)
             // The record has registered the customer, so this booking does not earn the 500 points of a first booking.
             var booking = SampleRequest()
@@ -46,9 +47,9 @@ struct BackfillTests {
             try await eventually("the cancellation is counted") { try await system.report().bookingsCancelled == 1 }
             report = try await system.report(ReportQuery(from: day, to: day))
             #expect((report.bookingsConfirmed, report.loyaltyPoints, report.candies.count) == (0, 0, 0))
-            #expect(report.sold == .init(count: 1, amount: 9_500_000) && report.refunded == .init())
+            #expect(report.sold == sale && report.refunded == .init(count: 0, amount: 0, tax: 0, petTax: 0))
             let refunds = try await system.report(ReportQuery(from: today, to: today)).refunded
-            #expect(refunds == .init(count: 1, amount: 9_500_000))
+            #expect(refunds == sale)
             // No event was published for the record or its cancellation.
             let last = SampleRequest()
             _ = try await system.book(last)
