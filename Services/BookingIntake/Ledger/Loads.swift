@@ -37,9 +37,11 @@ struct Loads {
 
     private func line(_ row: PostgresRow) throws(PostgresError) -> LoadList.Line {
         var line = LoadList.Line(sums: try LedgerSubtotal(row))
-        line.flightID = try row.optionalString("flight_id")
-        line.departsAt = try row.optionalTime("departs_ms")
-        line.originTimeZone = try row.optionalString("origin_zone")
+        if query.by == .flight {
+            line.flightID = try row.string("flight_id")
+            line.departsAt = try row.time("departs_ms")
+            line.originTimeZone = try row.optionalString("origin_zone")
+        }
         if query.hasLoads {
             line.load = try SeatLoad(
                 flights: row.int("flights"), seats: row.int("seats"), sold: row.int("seats_sold"),
@@ -51,12 +53,12 @@ struct Loads {
     /// Selects the lines of a page, and one more. They are ordered by their `place`, which neither a sale nor a new
     /// departure time changes: a flight's id, or a hash of the route or publisher.
     private var statement: PostgresStatement {
+        let noFlight: PostgresStatement = "NULL::text AS flight_id, NULL::timestamptz AS departs_at"
         let subject: PostgresStatement =
             switch query.by {
             case .flight: "f.flight_id, f.departs_at, f.origin, f.destination"
-            case .route: "NULL::text AS flight_id, NULL::timestamptz AS departs_at, f.origin, f.destination"
-            case .publisher:
-                "NULL::text AS flight_id, NULL::timestamptz AS departs_at, NULL::text AS origin, ''::text AS destination"
+            case .route: "\(noFlight), f.origin, f.destination"
+            case .publisher: "\(noFlight), NULL::text AS origin, ''::text AS destination"
             }
         func sum(_ column: PostgresStatement) -> PostgresStatement {
             "coalesce(sum(e.\(column)), 0)::bigint AS \(column)"
@@ -69,7 +71,7 @@ struct Loads {
         ]
         return """
             SELECT *, \(milliseconds: "departs_at") AS departs_ms,
-                (SELECT time_zone FROM destinations d WHERE d.destination = origin AND flight_id IS NOT NULL) AS origin_zone
+                (SELECT time_zone FROM destinations d WHERE d.destination = origin) AS origin_zone
             FROM (
                 SELECT \(subject), e.publisher, \(PostgresStatement(list: columns.map(sum))),
                     \(sumUnlessCancelled("1")) AS flights, \(sumUnlessCancelled("f.seats")) AS seats,
@@ -77,7 +79,8 @@ struct Loads {
                     \(sumUnlessCancelled("e.base_fare - e.discount")) AS fares
                 FROM (\(flights)) f LEFT JOIN LATERAL (\(sumsOfFlight)) e ON true
                 GROUP BY 1, 2, 3, 4, 5) sums,
-                coalesce(flight_id, encode(sha256(convert_to(ROW(origin, destination, publisher)::text, 'UTF8')), 'hex')) AS place
+                sha256(convert_to(ROW(origin, destination, publisher)::text, 'UTF8')) AS hash,
+                coalesce(flight_id, encode(hash, 'hex')) AS place
             WHERE place > \(query.after ?? "") ORDER BY place LIMIT \(constant: Self.maxPageSize + 1)
             """
     }
