@@ -14,8 +14,8 @@
 --                    the time zone and, from format 2 on, the key format, such as 'America/Bogota 2'; and the start
 --                    time of the replica that set them. A replica that started earlier with another zone or format
 --                    counts nothing, so old and new versions never write to the same statistics.
---   currency         that of all amounts, as booking-intake's events and checkpoints name it. Releases up to 0.5 don't
---                    write this field, so statistics without it are in COP. It is empty if only rejections are counted.
+--   currency         that of all amounts, as booking-intake's events and checkpoints name it. Statistics that
+--                    were stored without this field are in COP. It is empty if only rejections are counted.
 --   wanted, wanted_at
 --                    the reason for a full rebuild, until that is requested; and the first checkpoint since
 --   first, last      the range of parts of the current or latest rebuild
@@ -46,7 +46,7 @@
 --   chunks           the chunks that have such sums, sorted
 --   of:DESTINATION, day:DAY:DESTINATION, month:MONTH:DESTINATION
 --                    hashes with the counters for all time, a day and a month. 'rejected:REASON' counts those of
---                    'rejected' whose reason is known; replicas of 0.3 and earlier write and read only the latter.
+--                    'rejected' whose reason is known.
 --   all:DAY, all:MONTH
 --                    their totals over all destinations
 --   destinations, day:DAY, month:MONTH
