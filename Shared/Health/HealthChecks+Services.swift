@@ -36,8 +36,18 @@ extension HealthChecks {
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         if let reporter, replies.silent[reporter] != nil { return nil }
         if reporter == .notifier, doMailsWait { return nil }
-        if !idle.isEmpty { return unconsumed(service, idle) }
+        let abandoned = idle.filter { !isInSlowHandover($0) }
+        if !abandoned.isEmpty { return unconsumed(service, abandoned) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
+    }
+
+    /// Whether an ordered queue may be passing from one replica to another while the database is slow. A slow replica
+    /// gives up its lease, and its successor needs several round trips. If nobody takes the lease, the replicas report
+    /// a stall.
+    private func isInSlowHandover(_ queue: String) -> Bool {
+        let replicas = replies.started(.bookingIntake)
+        return HealthStep.changes.queues.contains(queue) && replicas.contains { $0.replica?.delay != nil }
+            && !replicas.flatMap { $0.stalls ?? [] }.contains { $0.queue == queue }
     }
 
     private func stopped(_ service: String, _ reporter: HealthReporter?, _ idle: [String]) -> Finding {

@@ -45,6 +45,20 @@ private let cases: [Case] = [
     Case("a queue of queries has no consumer", .problem, ["no_consumer booking-intake"], QueueName.intakeSearches) {
         $0.set(QueueName.intakeSearches, consumers: 0)
     },
+    Case("a slow replica hands over an ordered queue", .ok, ["replica_slow booking-intake"], "900 ms") {
+        $0.addReplica(of: .bookingIntake) { $0.replica?.delay = 900 }
+        $0.set(QueueName.intakeChanges, consumers: 0)
+    },
+    Case(
+        "no slow replica takes over an ordered queue", .problem,
+        ["no_consumer booking-intake", "replica_slow booking-intake"], QueueName.intakeChanges
+    ) {
+        $0.addReplica(of: .bookingIntake) {
+            $0.replica?.delay = 900
+            $0.stalls = [ServiceHealth.Stall(QueueName.intakeChanges, seconds: 20)]
+        }
+        $0.set(QueueName.intakeChanges, consumers: 0)
+    },
     Case("Redis fails", .problem, ["server_fails stats"], "Redis: it does not answer") { $0.failServer(of: .stats) },
     Case("PostgreSQL fails, and queues lose their consumers", .problem, ["server_fails booking-intake"], "DATABASE_URL")
     {
