@@ -9,7 +9,7 @@ image:
 
 defaults:
   # One replica does the work; if its node is lost, the other takes over within half a minute.
-  # More than 8 replicas need RabbitMQ 4.1.1 or later (docs/operating/servers.md).
+  # More than 8 replicas can lose messages on an older RabbitMQ (docs/operating/servers.md).
   autoscaling: {type: keda, min: 2, max: 8}
 services:
   # The mail provider limits the rate of mails, and more replicas would only exceed that limit. Equal bounds, unlike

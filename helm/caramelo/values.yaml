@@ -31,8 +31,8 @@ imagePullSecrets: []
 
 # For every service that has no value of its own under `services`.
 defaults:
-  # Not used while autoscaling is on. More than 8 replicas, also by autoscaling, need RabbitMQ 4.1.1 or later: earlier
-  # versions can lose messages (docs/operating/servers.md).
+  # Not used while autoscaling is on. More than 8 replicas, also by autoscaling, can lose messages on an older
+  # RabbitMQ (docs/operating/servers.md).
   replicas: 2
   resources:
     requests: {cpu: 50m, memory: 64Mi}
@@ -90,8 +90,8 @@ services:
   stats: {}
   assistant: {}
   notifier:
-    # A message can be a bundle of 32 mails, and a replica sends about 80 mails a second. More replicas help only up to
-    # the mail provider's rate limit, so values-production.yaml fixes their number.
+    # A message can be a bundle of 32 mails. More replicas help only up to the mail provider's rate limit, so
+    # values-production.yaml fixes their number.
     autoscaling: {messagesPerReplica: 50}
   dead-letter:
     replicas: 1
@@ -160,7 +160,7 @@ redis:
   # without TLS. caSecret and clientSecret apply here, too. The server needs `appendonly yes` and `maxmemory-policy
   # noeviction`.
   urlSecret: ""
-  # TLS by a sidecar of stats with stunnel, for installations from before rediss:// was supported. The URL is then
+  # TLS by a sidecar of stats with stunnel, which a rediss:// URL does not need. The URL is then
   # redis://:password@127.0.0.1:6379/0.
   tls:
     # The server's name, as in its certificate. Empty: no sidecar.

@@ -78,7 +78,8 @@ def _code(block: str) -> str:
 def _inputs(block: str) -> list[str]:
     """The variables that the reader must set. `${NAME:-…}` declares that a variable may be empty."""
     code = _code(block)
-    assigned = re.findall(r"(?m)(?:^|[\s;])(\w+)=(?!\$\{\1:\?)", code) + re.findall(r"\bfor (\w+) in|\$\{(\w+):-", code)
+    assigned = re.findall(r"(?m)(?:^|[\s;])(\w+)=(?!\$\{\1:\?)", code)
+    assigned += re.findall(r"\bfor (\w+) in|\bread -r (\w+)|\$\{(\w+):-", code)
     return sorted(set(re.findall(r"\$\{?([A-Za-z_]\w*)", code)) - {"".join(name) for name in assigned} - {"PWD"})
 
 
