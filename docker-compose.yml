@@ -68,12 +68,13 @@ services:
     volumes: ["rabbitmq:/var/lib/rabbitmq", *check-volume, "./helm/caramelo/files:/caramelo:ro"]
     hostname: rabbitmq # part of the node's name, on which the place of its data depends
     healthcheck:
+      # Checks only the port, because RabbitMQ's commands start Erlang, which costs more than a second of CPU time.
       # Also imports the policies when they are new. A broker that imports definitions at boot creates no default user.
       test: >-
-        rabbitmq-diagnostics -q check_port_connectivity && { cmp -s /caramelo/policies.json /tmp/policies.json ||
+        bash -c ': </dev/tcp/127.0.0.1/5672' && { cmp -s /caramelo/policies.json /tmp/policies.json ||
         { rabbitmqctl -q import_definitions /caramelo/policies.json && cp -f /caramelo/policies.json /tmp; }; }
       interval: 5s
-      timeout: 60s # the command starts Erlang, which takes many seconds on a busy machine
+      timeout: 60s # the import takes many seconds on a busy machine
       start_period: 5m
       retries: 20
   # PostgreSQL and Redis publish no port, but on Linux every user of the host can reach a container's address.
@@ -246,6 +247,9 @@ services:
   jaeger: # collects and shows traces
     profiles: [observability]
     image: ${JAEGER_IMAGE:-jaegertracing/all-in-one:1.62.0}
+    # By default, Jaeger keeps all traces in memory.
+    environment: {MEMORY_MAX_TRACES: "10000"}
+    mem_limit: 1g
     ports: ["127.0.0.1:16686:16686"]
     restart: unless-stopped
     logging: *logging
