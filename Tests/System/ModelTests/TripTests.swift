@@ -175,12 +175,26 @@ struct TripTests {
                 at: Timestamp(milliseconds: 0), kind: kind, bookingNumber: 1, requestID: id, destination: "Cartagena",
                 price: price)
         }
-        func kinds(_ rows: [LedgerEntry], refunds: Int = 1) -> [Difference.Kind] {
-            let refunded = Report.Sales(count: refunds, amount: refunds * price.total)
-            return Ledger(rows, sold: .init(count: 2, amount: 2 * price.total), refunded: refunded)
-                .differences(from: oracle, .init()).map(\.kind)
+        func sales(_ count: Int) -> Report.Sales {
+            Report.Sales(count: count, amount: count * price.total, tax: count * price.tax, petTax: 0)
+        }
+        func kinds(_ rows: [LedgerEntry], refunds: Int = 1, change: (inout Ledger) -> Void = { _ in })
+            -> [Difference.Kind]
+        {
+            var ledger = Ledger(rows, sold: sales(2), refunded: sales(refunds))
+            change(&ledger)
+            return ledger.differences(from: oracle, .init()).map(\.kind)
         }
         #expect(kinds(rows) == [])
+        #expect(kinds(rows) { $0.refunded.petTax = 1 } == [.unexpected])
+        for allowsRelease20 in [false, true] {
+            let found = kinds(rows) { ledger in
+                ledger.allowsRelease20 = allowsRelease20
+                ledger.sold.tax = price.tax
+                ledger.refunded = Report.Sales(count: 1, amount: price.total)
+            }
+            #expect(found.count == (allowsRelease20 ? 1 : 2), "a wrong tax always differs, and a missing tax in 2.1")
+        }
         #expect(kinds(rows, refunds: 2) == [.unexpected])
         #expect(kinds(rows.dropLast(), refunds: 0) == [.lost])
         #expect(kinds(rows + rows.suffix(1), refunds: 2) == [.duplicated])

@@ -246,7 +246,7 @@ package final class Session: Sendable {
         observed.flights = try await observer.flights(flights + ofChains + ofCheckouts + ofTrips + ofTariff)
         observed.customers = try await observer.customers(addresses)
         observed.destinations = try await observer.destinations()
-        if setup.trips { observed.ledgers = try await observer.ledgers(ledgerFilters) }
+        if setup.trips { observed.ledgers = try await observer.ledgers(ledgerFilters, allowsRelease20: !changesTariff) }
         return observed
     }
 

@@ -6,6 +6,8 @@ package struct Ledger: Sendable {
     package var entries: [LedgerEntry]
     package var sold: Report.Sales
     package var refunded: Report.Sales
+    /// Whether the report may lack its taxes, which release 2.0 neither counts nor reports.
+    package var allowsRelease20 = false
 
     package init(_ entries: [LedgerEntry], sold: Report.Sales, refunded: Report.Sales) {
         self.entries = entries
@@ -24,7 +26,12 @@ package struct Ledger: Sendable {
         let bookings = oracle.bookings(to: filter.destination, by: filter.publisher)
         for (kind, sign, reported) in [(LedgerEntry.Kind.sale, 1, sold), (.refund, -1, refunded)] {
             let rows = entries.filter { $0.kind == kind }
-            let sum = Report.Sales(count: rows.count, amount: sign * rows.reduce(0) { $0 + $1.totalPrice })
+            func total(_ part: (LedgerEntry) -> Int) -> Int { sign * rows.reduce(0) { $0 + part($1) } }
+            var sum = Report.Sales(count: rows.count, amount: total(\.totalPrice))
+            if reported.tax != nil || !allowsRelease20 {
+                sum.tax = total(\.tax)
+                sum.petTax = total(\.petTax)
+            }
             if sum != reported {
                 differences.append(
                     Difference(subject, "each \(kind) adds up to \(sum), but the report has \(reported)"))

@@ -24,7 +24,9 @@ extension Observer {
     }
 
     /// Queries all pages of the ledger, and the corresponding report, for each filter. Each filter must have days.
-    package func ledgers(_ filters: [Observations.Filter]) async throws -> [Observations.Filter: Ledger] {
+    package func ledgers(_ filters: [Observations.Filter], allowsRelease20: Bool = false) async throws
+        -> [Observations.Filter: Ledger]
+    {
         var ledgers: [Observations.Filter: Ledger] = [:]
         for filter in filters {
             var query = SalesQuery()
@@ -43,6 +45,7 @@ extension Observer {
             } while query.after != nil
             let report = try await report(filter)
             ledgers[filter] = Ledger(entries, sold: report.sold ?? .init(), refunded: report.refunded ?? .init())
+            ledgers[filter]?.allowsRelease20 = allowsRelease20
         }
         return ledgers
     }
