@@ -82,7 +82,8 @@ def test_refusal_codes():
     assert set(COMMON["code"]["enum"]) == codes
     assert {code for name in CONTRACT.schema_names if name.endswith(".answer") for code in _listed(name, "code")} == codes
     assert _first_column(CONTRACT.document["info"]["description"]) == codes, "see .dev/generate/asyncapi_parts/base.yaml"
-    assert _first_column(TEXTS, "## Why a command or query") == codes - OPERATOR_CODES
+    shared_with_reasons = _first_column(TEXTS, "## Why a booking was rejected") & codes
+    assert _first_column(TEXTS, "## Why a command or query") | shared_with_reasons == codes - OPERATOR_CODES
 
 
 @pytest.mark.parametrize("file, enum, schema, field", ENUMERATIONS)
