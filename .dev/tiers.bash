@@ -124,8 +124,10 @@ declare_long_tests() {
     part long cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50
     part long updates release chaos "Rollouts by SIGTERM at full load" test_rollout sigterm
     part long updates release chaos "Rollouts by SIGKILL at full load" test_rollout sigkill
-    part long servers release root,tests,integration,power,pika "All integration tests with the servers of trixie" \
-        with CARAMELO_SERVERS_RELEASE=trixie with_servers swift_tests '^IntegrationTests\.'
+    # These tests depend on how the servers fail, store streams, check permissions and treat a message's properties.
+    part long servers release root,tests,integration,power,pika "Faults, dead letters and broker users on trixie" \
+        with CARAMELO_SERVERS_RELEASE=trixie with_servers swift_tests "$(tests_in Faults)" "$(tests_in Letters)" \
+        '^IntegrationTests\.(BookingPath|BadInput|MessageProperty|BrokerUser|Publisher\w*|MissingQueue|RecoveryManual)Tests/'
     part long servers release root,pika "Broker setup with the broker of trixie" \
         with CARAMELO_SERVERS_RELEASE=trixie python_tests Broker
     part long valkey release root,tests "The statistics with Valkey" \
