@@ -36,7 +36,6 @@ declare_ci_tier() {
         with_servers swift_tests "$(tests_in Services)"
     part ci examples release examples,contract,manual "The live contract, the examples, SQL plans, priorities and mails" \
         python_tests Live Examples Statements Checkout
-    part ci diagnosis release tests "The diagnosis of three faults and two harmless operations" test_diagnosis quick
     part ci releases release examples,manual "The latest release's commands and library, and all releases' data" \
         python_tests Releases
     part ci chart none chart,manual "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
@@ -56,6 +55,9 @@ declare_ci_tier() {
     part ci tools debug tests "The modules of the chaos verifier" \
         swift_test --filter '^ChaosTests\.' --skip DiagnosisTests
     part ci examples none shells,manual "The manual's shell commands in Bash and zsh" python_tests Manual
+    # Other parts would starve single replicas, which health rightly reports as slow.
+    part ci diagnosis release tests,alone "The diagnosis of three faults and two harmless operations" \
+        test_diagnosis quick
 }
 
 # After its builds, it must take less than 90 minutes on 2 cores. It may need root and any Kubernetes cluster, but
