@@ -41,7 +41,8 @@ def test_setup_moves_the_bindings(broker):
     restore_former_bindings(broker.api, VHOST)
     former = broker.snapshot()
     findings = broker.run("dead-letter", "doctor", "--json", AMQP_TOPOLOGY="check").stdout.splitlines()
-    assert sum(json.loads(line)["subject"].startswith("binding") for line in findings) == len(FORMER | MOVED)
+    subjects = sorted(subject for line in findings if (subject := json.loads(line)["subject"]).startswith("binding"))
+    assert subjects == sorted(f"binding bookings → {queue}" for _, queue in FORMER | MOVED), findings
 
     steps = broker.bookings(*SETUP, "--dry-run")
     assert [step["action"] for step in steps] == ["create"] * 4 + ["delete"] * 3
