@@ -12,9 +12,9 @@ enum Measure: String, CaseIterable {
     static let stillBooked = LocalizedText("Value still booked", "Valor vigente")
     static let reductionNote = LocalizedText(
         "Bookings, children, candies, pets, points and the value still booked omit what was cancelled or exchanged later. "
-            + "The revenue of a past period does not change.",
+            + "The revenue of a past period, with its taxes and pet fees, does not change.",
         "Las reservas, los niños, los dulces, las mascotas, los puntos y el valor vigente omiten lo que se canceló o "
-            + "cambió después. Los ingresos de un periodo pasado no cambian.")
+            + "cambió después. Los ingresos de un periodo pasado, con sus impuestos y tasas por mascota, no cambian.")
 
     var name: LocalizedText {
         switch self {
@@ -33,8 +33,8 @@ enum Measure: String, CaseIterable {
         switch self {
         case .revenue:
             LocalizedText(
-                "The sales minus the refunds of this period, taxes included, as in the ledger.",
-                "Las ventas menos los reembolsos de este periodo, con impuestos, como en el libro de ventas."
+                "The sales minus the refunds of this period, with taxes and pet fees, as in the ledger.",
+                "Las ventas menos los reembolsos de este periodo, con impuestos y tasas por mascota, como en el libro de ventas."
             )
         case .bookings:
             LocalizedText(

@@ -125,6 +125,7 @@ extension Pages {
                             if measure.isAmount { context.localized(", in ", ", en ") + currency }
                         }
                         tag("strong") { measure.text(value, context.formatter) }
+                        if measure == .revenue { tag("span", ["class": "parts"]) { includedTaxes(current, context) } }
                         tag("span", ["class": "before"]) {
                             comparison(value, earlier, selection, context)
                             context.localized("before: ", "antes: ") + measure.text(earlier, context.formatter)
@@ -133,6 +134,20 @@ extension Pages {
                 }
             }
         }
+    }
+
+    /// Says how much of the revenue is taxes and pet fees.
+    private func includedTaxes(_ report: Report, _ context: RequestContext) -> String {
+        guard let tax = report.netTax, let petTax = report.netPetTax else {
+            return context.localized(
+                "includes taxes and pet fees, which are not counted separately yet",
+                "incluye impuestos y tasas por mascota, que aún no se han contado por separado")
+        }
+        let taxes = context.formatter.amount(tax)
+        let fees = context.formatter.amount(petTax)
+        return context.localized(
+            "includes \(taxes) of taxes and \(fees) of pet fees",
+            "incluye \(taxes) de impuestos y \(fees) de tasas por mascota")
     }
 
     /// The change in percent. It is omitted for today, which is incomplete. It is also omitted if the previous value is

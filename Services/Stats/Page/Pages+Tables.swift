@@ -40,16 +40,23 @@ extension Pages {
         let isByDay = selection.unit == .day
         let periods = (report.periods ?? []).reversed()
         let days = periods.map { ($0.from ?? selection.days.lowerBound)...($0.to ?? selection.days.upperBound) }
+        let taxHeadings = [
+            context.localized("Taxes in revenue", "Impuestos en los ingresos"),
+            context.localized("Pet fees in revenue", "Tasas por mascota en los ingresos"),
+        ]
+        func taxes(_ period: Report) -> [Spreadsheet.Cell] {
+            [period.netTax, period.netPetTax].map { $0.map(Spreadsheet.Cell.amount) ?? .text("") }
+        }
         return PageTable(
             sheet: Spreadsheet(
                 title: context.localized("Caramelo figures", "Cifras de Caramelo"),
                 headings: (isByDay
                     ? [context.localized("Day", "Día")]
                     : [context.localized("From", "Desde"), context.localized("To", "Hasta")])
-                    + Measure.allCases.map { $0.name(in: context.language) },
+                    + Measure.allCases.map { $0.name(in: context.language) } + taxHeadings,
                 rows: zip(days, periods).map { days, period in
-                    [.day(days.lowerBound)] + (isByDay ? [] : [.day(days.upperBound)])
-                        + Measure.allCases.map { $0.cell(period) }
+                    let dates: [Spreadsheet.Cell] = [.day(days.lowerBound)] + (isByDay ? [] : [.day(days.upperBound)])
+                    return dates + Measure.allCases.map { $0.cell(period) } + taxes(period)
                 }),
             links: days.map { days in
                 let dates: Form = ["from": days.lowerBound.description, "to": days.upperBound.description]
@@ -117,7 +124,7 @@ extension Pages {
                     context.localized("Destination", "Destino"), context.localized("Bookings", "Reservas"),
                     context.localized("Before", "Antes"),
                     Measure.stillBooked(in: context.language),
-                    context.localized("Taxes included", "Impuestos incluidos"),
+                    context.localized("Taxes and pet fees included", "Impuestos y tasas por mascota incluidos"),
                 ],
                 rows: lines.map { line in
                     [

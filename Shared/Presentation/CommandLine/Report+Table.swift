@@ -22,18 +22,21 @@ extension Report {
         }
     }
 
-    private func amount(_ hundredths: Int) -> String { Currency(known: currency).write(hundredths) }
+    private func amount(_ hundredths: Int?) -> String {
+        hundredths.map { Currency(known: currency).write($0) } ?? "not counted yet"
+    }
 
     private func writeStatistics(to output: Output) {
         var counts: [(String, Int)] = [
             ("Confirmed", bookingsConfirmed), ("Rejected", bookingsRejected),
             ("Cancelled or exchanged", bookingsCancelled),
-            ("With a pet", pets), ("With the promotion", promotions), ("Infants", infants), ("Candies", candies.count),
+            ("With a pet", pets), ("With the promotion", promotions), ("Children under 12", infants),
+            ("Candies", candies.count),
         ]
         if let customers { counts.append(("Customers", customers)) }
         var sums: [(String, String)] = [
             ("Still booked, in \(currency)", amount(totalCollected)),
-            ("Taxes included", amount(taxCollected)),
+            ("Taxes and pet fees still booked", amount(taxCollected)),
             ("Discounts", amount(discounts)), ("Cost of candies", amount(candies.cost)),
             ("Loyalty points", NumberFormat.count(loyaltyPoints)),
         ]
@@ -45,6 +48,9 @@ extension Report {
                 ("Refunded or exchanged, \(NumberFormat.count(refunded.count, "booking"))", amount(refunded.amount)))
         }
         sums.append(("Revenue", amount(revenue)))
+        if sold != nil {
+            sums += [("Taxes in revenue", amount(netTax)), ("Pet fees in revenue", amount(netPetTax))]
+        }
         var table = Table([.text(""), .number(""), .text(""), .text(""), .number("")])
         for index in 0..<max(counts.count, sums.count) {
             let count = index < counts.count ? (counts[index].0, NumberFormat.count(counts[index].1)) : ("", "")
@@ -60,14 +66,15 @@ extension Report {
         let maxBookings = periods.map(\.bookingsConfirmed).max() ?? 0
         var table = Table([
             .text("DAYS"), .number("BOOKINGS"), .text(""), .number("STILL BOOKED (\(currency))"), .number("SOLD"),
-            .number("REFUNDED OR EXCHANGED"), .number("REVENUE"),
+            .number("REFUNDED OR EXCHANGED"), .number("REVENUE"), .number("ITS TAXES"), .number("ITS PET FEES"),
         ])
         for period in periods {
             table.add([
                 .init(period.days, .bold), .init(NumberFormat.count(period.bookingsConfirmed)),
-                .init(NumberFormat.bar(period.bookingsConfirmed, of: maxBookings, width: 24), .cyan),
+                .init(NumberFormat.bar(period.bookingsConfirmed, of: maxBookings, width: 10), .cyan),
                 .init(amount(period.totalCollected)), .init(amount(period.sold?.amount ?? 0)),
                 .init(amount(period.refunded?.amount ?? 0)), .init(amount(period.revenue)),
+                .init(amount(period.netTax)), .init(amount(period.netPetTax)),
             ])
         }
         table.write(to: output, indent: 2)
@@ -112,7 +119,7 @@ extension Report {
         let maxBookings = destinations.map(\.bookings).max() ?? 0
         var table = Table([
             .text("DESTINATION"), .number("BOOKINGS"), .text(""), .number("STILL BOOKED (\(currency))"),
-            .number("TAXES"),
+            .number("TAXES AND PET FEES"),
         ])
         for line in destinations {
             table.add([

@@ -12,8 +12,9 @@ struct ReportCommand: AsyncParsableCommand {
         commandName: "report",
         abstract: "Show booking statistics, optionally for one destination or a range of days.",
         discussion: """
-            Statistics cover confirmed bookings that are not cancelled. The sales and refunds of a past day never \
-            change.
+            Statistics cover confirmed bookings that are not cancelled. With dates, the report also has the sales, \
+            refunds and revenue as in the ledger, and the revenue's taxes and pet fees. Later cancellations do not \
+            change these.
 
             Examples:
               bookings report
