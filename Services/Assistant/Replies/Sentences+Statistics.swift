@@ -19,8 +19,12 @@ extension Sentences {
     {
         let report = result.value
         let isMoney = statistics.measures == [.revenue]
-        for part in [report] + (report.periods ?? []) where part.revenue != part.totalCollected {
-            facts[result.index].derived["revenue" + (part.from.map { "_\($0)" } ?? "")] = part.revenue
+        for part in [report] + (report.periods ?? []) {
+            let day = part.from.map { "_\($0)" } ?? ""
+            if part.revenue != part.totalCollected { facts[result.index].derived["revenue" + day] = part.revenue }
+            guard statistics.measures.contains(.tax) else { continue }
+            facts[result.index].derived["revenue_tax" + day] = part.netTax
+            facts[result.index].derived["revenue_pet_tax" + day] = part.netPetTax
         }
         let text: String
         switch statistics.view {
@@ -58,7 +62,7 @@ extension Sentences {
         switch measure {
         case .revenue: return money(report.revenue) + localized(" of revenue", " de ingresos")
         case .bookings: return words.count(report.bookingsConfirmed, "booking", "reserva")
-        case .tax: return money(report.taxCollected) + localized(" of taxes", " de impuestos")
+        case .tax: return taxes(of: report)
         case .cancellations: return cancellations
         case .refunds:
             return cancellations + (report.refunded.map { localized(" for ", " por ") + money($0.amount) } ?? "")
@@ -73,6 +77,20 @@ extension Sentences {
         case .points: return words.count(report.loyaltyPoints, "point", "punto")
         case .customers: return report.customers.map { words.count($0, "customer", "cliente") } ?? ""
         }
+    }
+
+    /// A period's taxes follow the ledger. A report without dates has only the sum of taxes and pet fees.
+    private func taxes(of report: Report) -> String {
+        if report.sold == nil {
+            return money(report.taxCollected) + localized(" of taxes and pet fees", " de impuestos y tasas por mascota")
+        }
+        guard let tax = report.netTax, let petTax = report.netPetTax else {
+            return localized(
+                "the taxes are not counted yet (`bookings sales` has them)",
+                "los impuestos aún no se han contado (`bookings sales` los tiene)")
+        }
+        let fees = localized(" (and \(money(petTax)) of pet fees)", " (y \(money(petTax)) de tasas por mascota)")
+        return money(tax) + localized(" of taxes", " de impuestos") + (petTax == 0 ? "" : fees)
     }
 
     // MARK: Days, weeks and months

@@ -72,17 +72,20 @@ extension Wording {
     /// Returns a note if the answer's statistics omit bookings that were cancelled or exchanged after the period.
     func reductionNotes(_ request: Request) -> [String] {
         guard case .statistics(let statistics) = request, !statistics.scope.periods.isEmpty else { return [] }
-        let fixed: [Request.Measure] = [.revenue, .cancellations, .refunds, .rejections, .customers]
+        let fixed: [Request.Measure] = [.revenue, .tax, .cancellations, .refunds, .rejections, .customers]
         var showsRevenue = statistics.measures.contains(.revenue)
         switch statistics.view {
         case .totals, .series, .average(.some): if statistics.measures.allSatisfy(fixed.contains) { return [] }
         case .extreme: showsRevenue = true
         case .byDestination, .ranking, .average(nil): showsRevenue = false
         }
+        var exceptions = showsRevenue ? [localized("the revenue", "los ingresos")] : []
+        if statistics.measures.contains(.tax) { exceptions.append(localized("the taxes", "los impuestos")) }
+        let names = exceptions.joined(separator: localized(" and ", " y "))
         let subject =
-            showsRevenue
-            ? localized("Except for the revenue, these figures", "Salvo los ingresos, estas cifras")
-            : localized("These figures", "Estas cifras")
+            names.isEmpty
+            ? localized("These figures", "Estas cifras")
+            : localized("Except for \(names), these figures", "Salvo \(names), estas cifras")
         return [
             subject
                 + localized(

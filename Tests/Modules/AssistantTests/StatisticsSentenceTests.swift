@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 import Testing
 
 @testable import CarameloAssistant
@@ -69,5 +70,33 @@ import Testing
     func statistics(question: String, ending: String) throws {
         let text = try sample.answer(question, report).text
         #expect(text.hasSuffix(ending), "\(text)")
+    }
+
+    @Test("take a period's taxes from its sales and refunds, and name the pet fees separately")
+    func taxes() throws {
+        var report = Report()
+        report.taxCollected = 16_000_000
+        func answer(_ question: String = "How much tax did we collect in October?") throws -> String {
+            try sample.answer(question, String(decoding: JSON.encode(report), as: UTF8.self)).text
+        }
+        #expect(try answer("How much tax did we collect?") == "In all: 160,000 pesos of taxes and pet fees.")
+        report.sold = .init(count: 3, amount: 90_000_000, tax: 30_000_000, petTax: 6_000_000)
+        report.refunded = .init(count: 1, amount: 20_000_000, tax: 10_000_000, petTax: 1_000_000)
+        #expect(try answer() == "In October 2026: 200,000 pesos of taxes (and 50,000 pesos of pet fees).")
+        report.refunded = .init(count: 1, amount: 20_000_000)
+        #expect(try answer() == "In October 2026: the taxes are not counted yet (`bookings sales` has them).")
+    }
+
+    @Test(
+        "say which figures a later cancellation reduces",
+        arguments: [
+            ("How much tax did we collect in October?", nil),
+            ("taxes and bookings in October", "Except for the taxes"),
+            ("revenue, taxes and bookings in October", "Except for the revenue and the taxes"),
+        ])
+    func reductions(question: String, exception: String?) throws {
+        let request = try #require(sample.interpret([question]).request)
+        let notes = sample.wording(.english).reductionNotes(request)
+        #expect(notes.first.map { String($0.prefix { $0 != "," }) } == exception)
     }
 }
