@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 
-/// The reply to a question that is not understood: an explanation, and similar questions that can be answered.
+/// The reply to a question that is not understood: an explanation that names a better source if there is one, and
+/// similar questions that can be answered.
 struct Refusal: Sendable {
     private static let maxSuggestions = 3
 
@@ -20,7 +21,8 @@ struct Refusal: Sendable {
             names.isEmpty
             ? wording.localized("I can't answer that", "No puedo responder eso")
             : wording.localized("I can't answer that with \(names)", "No puedo responder eso con \(names)")
-        detail = reason + wording.localized(", and I change nothing.", ", y no cambio nada.")
+        let referral = Referral(interpretation.question).map { " " + $0.sentence(wording) } ?? ""
+        detail = reason + wording.localized(", and I change nothing.", ", y no cambio nada.") + referral
 
         let nearest = interpretation.nearest
         let chosen = nearest.filter { $0.topic == topic }
