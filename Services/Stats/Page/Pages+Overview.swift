@@ -19,6 +19,7 @@ extension Pages {
                 searchForm(context)
                 if hasAssistant { questionForm(context) }
             }
+            loadsLink(context)
             periodMenu(selection, context)
             comparisonMenu(selection, context)
             tag("div", ["id": "live"]) {
