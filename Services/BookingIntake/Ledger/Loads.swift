@@ -6,9 +6,9 @@ import CarameloTime
 /// Sums the ledger by date of travel. The statement begins with the period's flights and looks up their bookings, so
 /// its duration does not depend on the size of the ledger, and flights without a sale count. It locks no rows.
 struct Loads {
-    private let query: LoadsQuery
-    private let travel: TravelPeriod?
-    private let salePeriod: Range<Timestamp>?
+    let query: LoadsQuery
+    let travel: TravelPeriod?
+    let salePeriod: Range<Timestamp>?
 
     /// Approximately the number of lines that fit into a message.
     private static let maxPageSize = 150
@@ -52,7 +52,7 @@ struct Loads {
 
     /// Selects the lines of a page, and one more. They are ordered by their `place`, which neither a sale nor a new
     /// departure time changes: a flight's id, or a hash of the route or publisher.
-    private var statement: PostgresStatement {
+    var statement: PostgresStatement {
         let noFlight: PostgresStatement = "NULL::text AS flight_id, NULL::timestamptz AS departs_at"
         let subject: PostgresStatement =
             switch query.by {
@@ -98,7 +98,8 @@ struct Loads {
     }
 
     /// Sums the sales and refunds of a flight `f`: in one row, or in a row for each publisher. `sale` and `refund` are
-    /// 1 if the ledger has that entry for the booking, and otherwise 0.
+    /// 1 if the ledger has that entry for the booking, and otherwise 0. The ids of flights have the collation "C", with
+    /// which the comparison could not use the index of bookings.
     private var sumsOfFlight: PostgresStatement {
         func isInPeriod(_ time: PostgresStatement) -> PostgresStatement {
             guard let salePeriod else { return "\(time) IS NOT NULL" }
@@ -117,7 +118,7 @@ struct Loads {
             FROM bookings b, LATERAL (
                 SELECT ((total_price IS NOT NULL AND \(isInPeriod("settled_at"))) IS TRUE)::int AS sale,
                     ((\(isInPeriod("cancelled_at"))) IS TRUE)::int AS refund) entries
-            WHERE b.flight_id = f.flight_id AND \(isWanted) GROUP BY 1
+            WHERE b.flight_id = f.flight_id COLLATE "default" AND \(isWanted) GROUP BY 1
             """
     }
 }

@@ -180,6 +180,15 @@ struct LoadsTests {
         }
     }
 
+    @Test("a flight's bookings are looked up in their index", arguments: LoadsQuery.Grouping.allCases)
+    func plan(by grouping: LoadsQuery.Grouping) async throws {
+        try await Intake.with { intake in
+            let loads = Loads(query: LoadsQuery(by: grouping, departing: days), travel: nil, salePeriod: nil)
+            let plan = try await intake.database.run("EXPLAIN \(loads.statement)").map { try $0.string(0) }
+            #expect(plan.contains { $0.contains("Index Cond: (flight_id = ") }, "\(plan)")
+        }
+    }
+
     @Test("the figures need no lock that a sale holds")
     func locks() async throws {
         try await Intake.with { intake in
