@@ -454,6 +454,18 @@ queryRevenueAnswer:
     amqp: {messageType: query.revenue.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
   x-internal: true
+queryLoadsAnswer:
+  name: query.loads.answer
+  title: Reply to query.loads
+  summary: Sent to the `reply_to` queue of `query.loads`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.loads.answer.json}
+  bindings:
+    amqp: {messageType: query.loads.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
 tariffSetAnswer:
   name: tariff.set.answer
   title: Reply to tariff.set

@@ -183,6 +183,7 @@ channels:
   querySales: {$ref: channels.yaml#/querySales}
   queryOwnSales: {$ref: channels.yaml#/queryOwnSales}
   queryRevenue: {$ref: channels.yaml#/queryRevenue}
+  queryLoads: {$ref: channels.yaml#/queryLoads}
   tariffSet: {$ref: channels.yaml#/tariffSet}
   publisherSet: {$ref: channels.yaml#/publisherSet}
   queryPublishers: {$ref: channels.yaml#/queryPublishers}
@@ -1401,6 +1402,9 @@ operations:
       The ledger has a `sale` for each confirmation, and a `refund` with negative amounts for each
       cancellation. `from` and `to` are dates in `REPORT_TIME_ZONE`. The totals equal `sold` and `refunded` of
       the report with the same filters.
+
+      `departs_from` and `departs_to` are dates at each flight's origin. They select the rows whose current
+      flight departs then, even if it was cancelled, and no rows without a flight.
 
       The rows are paginated, oldest first. With a filter, a page can be empty and still have a `next`.
     messages:

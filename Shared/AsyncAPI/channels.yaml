@@ -442,6 +442,13 @@ queryRevenue:
     queryRevenue: {$ref: requests.yaml#/queryRevenue}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+queryLoads:
+  address: query.loads
+  description: Sum the ledger and the seats of the flights in a period of travel.
+  messages:
+    queryLoads: {$ref: requests.yaml#/queryLoads}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 tariffSet:
   address: tariff.set
   description: Replace the rules by which seats are priced.
@@ -885,6 +892,7 @@ replies:
     queryTripAnswer: {$ref: answers.yaml#/queryTripAnswer}
     querySalesAnswer: {$ref: answers.yaml#/querySalesAnswer}
     queryRevenueAnswer: {$ref: answers.yaml#/queryRevenueAnswer}
+    queryLoadsAnswer: {$ref: answers.yaml#/queryLoadsAnswer}
     tariffSetAnswer: {$ref: answers.yaml#/tariffSetAnswer}
     publisherSetAnswer: {$ref: answers.yaml#/publisherSetAnswer}
     queryPublishersAnswer: {$ref: answers.yaml#/queryPublishersAnswer}

@@ -218,13 +218,14 @@ bookingIntakeSearchesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.find, query.history, query.history.*, query.sales, query.sales.*, query.revenue, query.tariff_preview,
+      routingKeys: [query.find, query.history, query.history.*, query.sales, query.sales.*, query.revenue, query.loads, query.tariff_preview,
         query.prices]
   messages:
     queryFind: {$ref: requests.yaml#/queryFind}
     queryHistory: {$ref: requests.yaml#/queryHistory}
     querySales: {$ref: requests.yaml#/querySales}
     queryRevenue: {$ref: requests.yaml#/queryRevenue}
+    queryLoads: {$ref: requests.yaml#/queryLoads}
     queryTariffPreview: {$ref: requests.yaml#/queryTariffPreview}
     queryPrices: {$ref: requests.yaml#/queryPrices}
 bookingIntakeMailsQueue:
@@ -523,7 +524,7 @@ notifierResendsQueue:
 notifierWelcomesQueue:
   address: notifier.welcomes
   description: Welcome mails, which notifier moves here to send them last. The queue has no bindings. The broker moves expired
-    messages back to `notifier.settled`, so that they are also sent after a rollback to 0.4. Messages expire after 3600 s.
+    messages back to `notifier.settled`. Messages expire after 3600 s.
   bindings:
     amqp:
       is: queue

@@ -454,6 +454,18 @@ queryRevenue:
     amqp: {messageType: query.revenue, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
   x-internal: true
+queryLoads:
+  name: query.loads
+  title: Load query
+  summary: Sum the ledger and the seats of the flights in a period of travel.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.loads.json}
+  bindings:
+    amqp: {messageType: query.loads, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
 tariffSet:
   name: tariff.set
   title: Tariff
