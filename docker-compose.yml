@@ -17,7 +17,7 @@ x-logging: &logging
   options: {max-size: 20m, max-file: "5"}
 
 x-service: &service
-  image: ${CARAMELO_IMAGE:-caramelo:2.0.0}
+  image: ${CARAMELO_IMAGE:-caramelo:2.1.0}
   restart: unless-stopped
   logging: *logging
   read_only: true

@@ -31,7 +31,7 @@ RUN apt-get update \
 COPY --from=stage /lib/ /usr/local/lib/
 COPY --from=stage /bin/ /usr/local/bin/
 COPY --from=stage /copyright /usr/share/doc/caramelo/
-ARG VERSION=2.0.0
+ARG VERSION=2.1.0
 RUN --mount=type=bind,from=stage,target=/stage \
     mkdir /usr/share/caramelo && sh /stage/sbom "$VERSION" /stage > /usr/share/caramelo/sbom.cdx.json
 ARG REVISION=unknown

@@ -1,4 +1,4 @@
 extension Contract {
     /// The version of Caramelo. `./dev generate` copies it to the chart, the image and the manual.
-    public static let version = "2.0.0"
+    public static let version = "2.1.0"
 }

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -28,7 +28,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -48,7 +48,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: booking-intake
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -146,7 +146,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -159,7 +159,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -179,7 +179,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -201,7 +201,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -221,7 +221,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: candy-accounting
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -314,7 +314,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -327,7 +327,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -347,7 +347,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -369,7 +369,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -389,7 +389,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: dead-letter
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -482,7 +482,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -495,7 +495,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -515,7 +515,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -537,7 +537,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -557,7 +557,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: notifier
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -650,7 +650,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -663,7 +663,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -683,7 +683,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -705,7 +705,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -725,7 +725,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: pricing
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -818,7 +818,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -831,7 +831,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -851,7 +851,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -873,7 +873,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -893,7 +893,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: stats
-          image: caramelo:2.0.0
+          image: caramelo:2.1.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -991,7 +991,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -1004,7 +1004,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -54,7 +54,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -94,7 +94,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -134,7 +134,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -174,7 +174,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -214,7 +214,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -262,7 +262,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -293,7 +293,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -361,7 +361,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -27,7 +27,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -40,7 +40,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -209,7 +209,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -236,7 +236,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -249,7 +249,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -433,7 +433,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -454,7 +454,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -467,7 +467,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -626,7 +626,7 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

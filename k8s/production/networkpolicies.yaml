@@ -6,7 +6,7 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -38,7 +38,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -83,7 +83,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -120,7 +120,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -157,7 +157,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -194,7 +194,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -231,7 +231,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

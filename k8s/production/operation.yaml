@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -115,7 +115,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -136,7 +136,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -178,7 +178,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -247,7 +247,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -289,7 +289,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -331,7 +331,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -354,7 +354,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -367,7 +367,7 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -380,7 +380,7 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -392,7 +392,7 @@ spec:
       template:
         metadata:
           labels:
-            app.kubernetes.io/version: 2.0.0
+            app.kubernetes.io/version: 2.1.0
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
             app.kubernetes.io/instance: caramelo
@@ -411,7 +411,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: doctor
-              image: registry.example.com/caramelo:2.0.0
+              image: registry.example.com/caramelo:2.1.0
               imagePullPolicy: IfNotPresent
               command:
                 - sh
@@ -473,7 +473,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
 spec:
   groups:
     - name: caramelo.doctor
@@ -506,7 +506,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
 spec:
   selector:
     matchLabels:
@@ -540,7 +540,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
 spec:
   groups:
     - name: caramelo.outcomes
@@ -877,7 +877,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     grafana_dashboard: '1'
 data:
   caramelo-business.json: |
@@ -1393,7 +1393,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     grafana_dashboard: '1'
 data:
   caramelo-pipeline.json: |
@@ -1833,7 +1833,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     grafana_dashboard: '1'
 data:
   caramelo-publishers.json: |
@@ -2057,7 +2057,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
+    app.kubernetes.io/version: 2.1.0
     grafana_dashboard: '1'
 data:
   caramelo-reliability.json: |

@@ -6,7 +6,7 @@ document:
   asyncapi: 3.0.0
   info:
     title: Caramelo
-    version: 2.0.0
+    version: 2.1.0
     description: |
       Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in place of
       `{publisher}`. A shop needs only the operations with the tag `shop`:

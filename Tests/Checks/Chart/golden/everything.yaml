@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -158,8 +158,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -181,8 +181,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -222,8 +222,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -263,8 +263,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -304,8 +304,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -345,8 +345,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -363,8 +363,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -383,8 +383,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -406,8 +406,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -421,8 +421,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -596,8 +596,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -625,8 +625,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -640,8 +640,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -829,8 +829,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -910,8 +910,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -926,8 +926,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-2.0.0
-            app.kubernetes.io/version: 2.0.0
+            helm.sh/chart: caramelo-2.1.0
+            app.kubernetes.io/version: 2.1.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1045,8 +1045,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1060,8 +1060,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-2.0.0
-        app.kubernetes.io/version: 2.0.0
+        helm.sh/chart: caramelo-2.1.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1074,8 +1074,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-2.0.0
-            app.kubernetes.io/version: 2.0.0
+            helm.sh/chart: caramelo-2.1.0
+            app.kubernetes.io/version: 2.1.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1171,8 +1171,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1214,8 +1214,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
-    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.1.0
+    helm.sh/chart: caramelo-2.1.0
     release: prometheus
 spec:
   groups:
@@ -1250,8 +1250,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
-    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.1.0
+    helm.sh/chart: caramelo-2.1.0
     release: prometheus
 spec:
   selector:
@@ -1288,8 +1288,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
-    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.1.0
+    helm.sh/chart: caramelo-2.1.0
     release: prometheus
 spec:
   groups:
@@ -1628,8 +1628,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 2.0.0
-    helm.sh/chart: caramelo-2.0.0
+    app.kubernetes.io/version: 2.1.0
+    helm.sh/chart: caramelo-2.1.0
     release: prometheus
 spec:
   selector:
@@ -1657,8 +1657,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1709,8 +1709,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1773,8 +1773,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1823,8 +1823,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1879,8 +1879,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1934,8 +1934,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1984,8 +1984,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2041,8 +2041,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2074,8 +2074,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2168,8 +2168,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2206,8 +2206,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2229,8 +2229,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2262,8 +2262,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2286,8 +2286,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2316,8 +2316,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2344,8 +2344,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2456,8 +2456,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2481,7 +2481,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2647,8 +2647,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2662,8 +2662,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2684,8 +2684,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2709,7 +2709,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2863,8 +2863,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2878,8 +2878,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2900,8 +2900,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2925,7 +2925,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3084,8 +3084,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3099,8 +3099,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3121,8 +3121,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3145,7 +3145,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3311,8 +3311,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3326,8 +3326,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3348,8 +3348,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3373,7 +3373,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3537,8 +3537,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3552,8 +3552,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3574,8 +3574,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3599,7 +3599,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3756,8 +3756,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3771,8 +3771,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3793,8 +3793,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3818,7 +3818,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 2.0.0
+        app.kubernetes.io/version: 2.1.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -4051,8 +4051,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4066,8 +4066,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-2.0.0
-    app.kubernetes.io/version: 2.0.0
+    helm.sh/chart: caramelo-2.1.0
+    app.kubernetes.io/version: 2.1.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
