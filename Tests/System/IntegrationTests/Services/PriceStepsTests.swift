@@ -65,7 +65,9 @@ struct PriceStepsTests {
     func withoutPricing() async throws {
         try await TestSystem.with(environment: ServiceProcess.pageLogin, isLong: true) { system in
             _ = try await system.client.ask(Self.tariff, timeout: .hang).get()
-            await system.replicas(of: "pricing")[0].end()
+            let pricing = system.replicas(of: "pricing")[0]
+            pricing.signal(SIGTERM)
+            await pricing.end()
             let schedule = ClientMessage(RoutingKey.flightSchedule, JSON.encode(Self.flight("F1")))
             try await system.client.publish(schedule, timeout: .hang)
             try await eventually("health reports the problem") {
