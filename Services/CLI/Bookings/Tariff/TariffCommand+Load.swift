@@ -27,8 +27,8 @@ extension TariffCommand {
                   Leticia,Leticia,,450000,
                   Weekend,,fri sun,,12.5
 
-                Exit status: 0 previewed or on sale, 1 a wrong cell or an outdated export, 2 timeout, 65 an unusable \
-                file or heading, 66 the file can't be read.
+                Exit status: 0 previewed or on sale, 1 a wrong cell, an unaccepted warning or an outdated export, \
+                2 timeout, 65 an unusable file or heading, 66 the file can't be read.
                 """)
         /// The check of a refused file's places only adds problems, and waits for pricing if it finds none.
         private static let placeCheckTimeout = Duration.seconds(5)
@@ -37,6 +37,8 @@ extension TariffCommand {
         var file: String
         @Flag(help: "Replace the tariff, and wait until the new prices are on sale.")
         var yes = false
+        @Flag(help: "Accept the warnings about values that may have been misread, such as a percentage of 0.19.")
+        var force = false
         @Option(
             help: ArgumentHelp(
                 "The stored revision that the file may replace, instead of the revision of its export.",
@@ -57,11 +59,20 @@ extension TariffCommand {
                 let content = try await TariffFile(input, table)
                 input.printNotes(content.notes)
                 let draft = TariffDraft(content, replacing: stored.tariff)
+                if needsConsent(draft) {
+                    try ConfirmationPrompt.requireConsent(
+                        "Load the tariff anyway?", despite: draft.warnings, option: "--force", broker)
+                }
                 try await broker.connected { client throws(ClientError) in try await load(draft, stored, client) }
             } catch let failure as ImportFailure {
                 failure.show(file: file)
                 throw ExitCode(failure.status)
             }
+        }
+
+        /// Any file needs --yes, so that option does not show that the user has read the warnings.
+        private func needsConsent(_ draft: TariffDraft) -> Bool {
+            yes && !force && draft.mayBeMisread && draft.problems.isEmpty
         }
 
         private func load(_ draft: TariffDraft, _ stored: TariffRevision, _ client: BookingClient)
@@ -70,8 +81,9 @@ extension TariffCommand {
             guard draft.problems.isEmpty else {
                 return await refuse(draft, adding: unknownPlaces(in: draft, client), client)
             }
+            let warnings = needsConsent(draft) ? [] : draft.warnings
             let update = TariffUpdate(
-                command: draft.command, stored: stored.tariff, warnings: draft.warnings, broker: broker, client: client)
+                command: draft.command, stored: stored.tariff, warnings: warnings, broker: broker, client: client)
             // An outdated file that equals the stored tariff undoes nothing, so a command can be repeated.
             if let base = replaces ?? draft.exportedRevision, base != stored.tariff.revision, !update.difference.isEmpty
             {

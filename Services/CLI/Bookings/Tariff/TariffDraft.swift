@@ -9,12 +9,15 @@ struct TariffDraft {
     private(set) var exportedRevision: Int?
     private(set) var problems: [TariffProblem] = []
     private(set) var warnings: [String]
+    /// Whether one of the ``warnings`` is about a value that may have been misread.
+    private(set) var mayBeMisread: Bool
     /// The row of each rule.
     private var locations: [RowLocation] = []
 
     init(_ file: TariffFile, replacing stored: Tariff) {
         command = TariffSet(rules: [], replaces: stored.revision)
         warnings = file.warnings
+        mayBeMisread = !file.warnings.isEmpty
         for row in file.rows { add(row, TariffRowReader(row, of: file, replacing: stored)) }
         // A file without the column, or whose only row with a value was deleted, must not change the rounding.
         command.roundTo = command.roundTo ?? stored.roundTo
@@ -66,7 +69,10 @@ struct TariffDraft {
         exportedRevision = agreed(exportedRevision, reader.revision(), .revision, at: row.location)
         problems += reader.problems
         guard var rule else { return }
-        warnings += reader.warnings(about: rule)
+        let doubts = reader.warnings(about: rule)
+        if !doubts.isEmpty { mayBeMisread = true }
+        warnings += doubts
+        if let reminder = reader.reminder(about: rule) { warnings.append(reminder) }
         command.rules.append(rule)
         locations.append(row.location)
         // The contract looks for conflicts only among valid fields, so each rule is checked alone. A refused cell

@@ -66,10 +66,14 @@ struct TariffRowReader {
             else { continue }
             warnings.append("\(column.rawValue) \(text.shown) is read as \(value) %, not as \(value.hundredths) %")
         }
-        if let end = rule.soldUntil, let text = shownText(.soldUntil), !text.contains(":") {
-            warnings.append("sold_until \(text.shown) includes that day: the rule ends at \(Airport().wallTime(end))")
-        }
         return warnings.map { "\(row.location.shown): \($0)" }
+    }
+
+    /// States the end of the sales if the cell has only a date.
+    func reminder(about rule: TariffRule) -> String? {
+        guard let end = rule.soldUntil, let text = shownText(.soldUntil), !text.contains(":") else { return nil }
+        let time = Airport().wallTime(end)
+        return "\(row.location.shown): sold_until \(text.shown) includes that day: the rule ends at \(time)"
     }
 
     private func isAsStored(_ column: TariffColumn, in rule: TariffRule) -> Bool {

@@ -21,12 +21,13 @@ struct ConfirmationPrompt: ParsableArguments {
             if always, asksRoutinely(broker) { try Self.ask(question) }
             return
         }
-        try Self.requireConsent(question, despite: warnings, code: "unaccepted_warning", option: "--yes", broker)
+        try Self.requireConsent(question, despite: warnings, option: "--yes", broker)
     }
 
     /// Prints warnings, and asks the user to accept them. With `--json`, they are also printed as a refusal.
     static func requireConsent(
-        _ question: String, despite warnings: [String], code: CommandReply.Code, option: String, _ broker: Broker
+        _ question: String, despite warnings: [String], code: CommandReply.Code = "unaccepted_warning", option: String,
+        _ broker: Broker
     ) throws(ExitCode) {
         warn(warnings)
         if broker.json {

@@ -66,6 +66,19 @@ struct TariffCommandTests {
         }
     }
 
+    @Test("a percentage that may be a fraction is loaded only with --force")
+    func doubtfulPercentage() async throws {
+        try await TestSystem.with(Self.services) { system in
+            let path = try file("name,tax_percent\nVAT,0.19\n", system)
+            expect(try await system.command("tariff set --yes", path, status: 1), has: "not as 19 %", "add --force")
+            expect(try await system.command("tariff set --yes --json", path, status: 1), has: "unaccepted_warning")
+            expect(try await system.command("tariff set --yes --force", path), has: "(revision 1)")
+
+            let clear = try file("name,tax_percent,sold_until\nLevy,0.5 %,2041-03-01\n", system)
+            expect(try await system.command("tariff set --yes", clear), has: "includes that day", "(revision 2)")
+        }
+    }
+
     @Test("an export loads again, until the tariff has changed")
     func exports() async throws {
         try await TestSystem.with(Self.services) { system in
