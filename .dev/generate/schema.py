@@ -59,7 +59,7 @@ def expand_fragments(sql: str, source: str) -> str:
     """Replaces each interpolated constant or function of one column by its definition in the Swift source."""
     for name, definition in re.findall(r'static let (\w+): PostgresStatement = "(.+)"$', source, re.MULTILINE):
         sql = sql.replace(rf"\(.{name})", definition)
-    for call, name, column in re.findall(r'(\\\(\.(\w+)\((?:\w+: )?"(\w+)"\)\))', sql):
+    for call, name, column in re.findall(r'(\\\(\.(\w+)\((?:\w+: )?"([^"]+)"\)\))', sql):
         body = re.search(rf'static func {name}\(.*?{{\s+#?"(.+)"', source)
         if not body:
             sys.exit(f"Error: {__file__} can't read the function {name} in {SERVICE}")

@@ -41,7 +41,13 @@ struct BackgroundIndex: Sendable {
     static let moves = BackgroundIndex(
         title: "index of moves", name: "changes_of_flights", table: "booking_changes",
         columns: "((\(.formerFlight))) WHERE \(.formerFlight) IS NOT NULL")
-    static let all = [flights, addresses, sales, refunds, numericIDs, numericGroupIDs, rebookings, moves]
+    /// Finds the bookings whose address has been changed. Until it is built, an import reads all changes.
+    static let formerAddresses = BackgroundIndex(
+        title: "index of former addresses", name: "changes_of_addresses", table: "booking_changes",
+        columns: "(\(.addressKey(of: "\(.formerAddress)"))) WHERE \(.formerAddress) IS NOT NULL")
+    static let all = [
+        flights, addresses, sales, refunds, numericIDs, numericGroupIDs, rebookings, moves, formerAddresses,
+    ]
 
     /// Creates the index during the migration of a new database. A concurrent build would deadlock if several replicas
     /// start together.
@@ -122,4 +128,6 @@ extension PostgresStatement {
 
     /// The flight that a row of `booking_changes` has replaced.
     static let formerFlight: PostgresStatement = "details -> 'before' ->> 'flight_id'"
+    /// The address that a row of `booking_changes` has replaced.
+    static let formerAddress: PostgresStatement = "(details -> 'before' ->> 'email')"
 }

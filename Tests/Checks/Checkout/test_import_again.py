@@ -85,6 +85,20 @@ def test_row_follows_its_booking_to_other_flights(office, command):
     assert office.seats() == [booking]
 
 
+def test_row_without_flight_follows_its_booking_to_other_addresses(office):
+    row = office.row("Cali", passenger_age=30)
+    [booking] = office.imports([row])
+    for name in "bc":
+        office.command("change", booking["request_id"], "--email", f"{name}@example.com", "--yes")
+    edits = [({}, "changed"), ({"email": "b@example.com"}, "changed"), ({"passenger_name": "Anna Gómez"}, "double"),
+             ({"email": "b@example.com", "passenger_age": 31}, "double")]
+    for edit, status in edits:
+        [result] = office.imports([row | edit], status=1)
+        assert (result["status"], result["booking_number"]) == (status, booking["booking_number"])
+    assert office.statuses([row | {"passenger_name": "Leo Paz", "passenger_age": 50}]) == ["confirmed"]
+    assert len(office.booked()) == 2
+
+
 def test_flight_at_the_same_time_is_booked_only_with_doubles(office):
     flights = [office.flight(name, day=9) for name in "AB"]
     rows = [office.row("Cali", flight_id=flight) for flight in flights]

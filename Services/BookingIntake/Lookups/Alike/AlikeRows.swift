@@ -92,7 +92,7 @@ struct AlikeRows {
         let others = tickets.filter { $0.flight == nil }
         if tickets.isEmpty { return }
         let onFlight: PostgresStatement = seats.isEmpty ? "false" : Self.isOnFlight(of: seats, or: flights.overlapping)
-        let ofAddress: PostgresStatement = others.isEmpty ? "false" : Self.hasAddress(of: others)
+        let ofAddress: PostgresStatement = others.isEmpty ? "false" : Self.hasOrHadAddress(of: others)
         var after: Int? = 0
         while let last = after {
             // `+ 0` keeps PostgreSQL from scanning the primary key for its order, or for a range of numbers.
@@ -150,17 +150,30 @@ struct AlikeRows {
             """
     }
 
+    /// Also selects the bookings whose address has been changed from one of the tickets' addresses.
+    private static func hasOrHadAddress(of tickets: [Ticket]) -> PostgresStatement {
+        """
+        \(hasAddress(of: tickets)) OR number = ANY(ARRAY(
+            SELECT booking_number FROM booking_changes
+            WHERE \(.formerAddress) IS NOT NULL AND \(isAddress(.formerAddress, of: tickets))))
+        """
+    }
+
     /// Selects the bookings of the tickets' addresses; for past sales, only those of the same period.
     private static func hasAddress(of tickets: [Ticket]) -> PostgresStatement {
-        let hasAddress: PostgresStatement = """
-            \(.addressKey(of: "email")) = ANY(ARRAY(SELECT DISTINCT \(.addressKey(of: "address"))
-                FROM unnest(\(tickets.map(\.email))::text[]) AS address))
-            """
+        let hasAddress = isAddress("email", of: tickets)
         let times = tickets.compactMap(\.sale?.at)
         guard times.count == tickets.count, let first = times.min(), let last = times.max() else { return hasAddress }
         return """
             \(hasAddress) AND settled_at BETWEEN \(time: first.advanced(bySeconds: -Ticket.saleToleranceSeconds))
                 AND \(time: last.advanced(bySeconds: Ticket.saleToleranceSeconds))
             """
+    }
+
+    private static func isAddress(_ column: PostgresStatement, of tickets: [Ticket]) -> PostgresStatement {
+        """
+        \(.addressKey(of: column)) = ANY(ARRAY(SELECT DISTINCT \(.addressKey(of: "address"))
+            FROM unnest(\(tickets.map(\.email))::text[]) AS address))
+        """
     }
 }
