@@ -47,10 +47,11 @@ final class LookupBatcher: Sendable {
     private func ask(_ lookups: [BookingLookup]) async -> [Lookup] {
         var query = BookingQuery(requestID: lookups[0].requestID)
         query.batch = lookups
+        let start = ContinuousClock.now
         switch await queries.ask(BookingQuery.routingKey, query, as: BookingLookupResults.self) {
         case .success(let reply):
             guard 1...lookups.count ~= reply.results.count else { break }
-            if let time = reply.at { clock.record(time) }
+            if let time = reply.at { clock.record(time, askedAt: start, arrival: .now) }
             return reply.results.map { $0.booking.map(Lookup.found) ?? .lost }
         case .failure(.rejected): break
         case .failure(let failure): return lookups.map { _ in result(of: failure) }
