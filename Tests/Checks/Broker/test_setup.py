@@ -1,11 +1,12 @@
 """`bookings broker setup`"""
 
 import json
+import re
 
 import pytest
 
 from Chart import history
-from harness import ROOT
+from harness import ROOT, eventually
 
 from .broker import SETUP, SHIPPED, USERS, VHOST
 
@@ -23,6 +24,34 @@ def test_creates_the_shipped_definitions(rabbitmq):
         assert [item for item in wanted if not any(item.items() <= other.items() for other in actual)] == [], f"missing {section}"
     assert [user for user in USERS.values() if not rabbitmq.logs_in(user)] == []
     assert rabbitmq.bookings(*SETUP, **rabbitmq.logins) == []
+
+
+@pytest.fixture
+def log(broker):
+    """The broker's log, at the level at which it records each change of permissions."""
+    broker.servers.control("rabbitmqctl", "set_log_level", "info")
+    yield next((broker.servers.folder / "rabbitmq/log").glob("*@localhost.log"))
+    broker.servers.control("rabbitmqctl", "set_log_level", "warning")
+
+
+def test_writes_only_the_permissions_that_differ(broker, log):
+    """RabbitMQ 4.3.9 disconnects a user whose permissions change."""
+    def changed_users():
+        return re.findall(r"Successfully set (?:topic )?permissions .*?for (?:user )?'(.*?)'", log.read_text("utf-8", "replace"))
+
+    broker.bookings("publisher", "add", "shop-7")
+    broker.bookings("clerk", "add", "maria")
+    broker.api("PUT", "permissions", VHOST, "admin", configure="", write="", read="")
+    for logins in broker.logins, {}:
+        broker.bookings(*SETUP, **logins)
+    broker.bookings("publisher", "resume", "shop-7")
+    broker.api("DELETE", "queues", VHOST, "assistant.questions")
+    broker.api("DELETE", "topic-permissions", VHOST, "pricing", "dead-letters")
+    broker.bookings(*SETUP, **broker.logins)
+    broker.api("PUT", "permissions", VHOST, "admin", configure="", write="^$", read="")
+    eventually(lambda: changed_users().count("admin") == 2, "the broker has logged both changes of admin")
+    users = changed_users()
+    assert users[users.index("admin"):] == ["admin", "pricing", "admin"]
 
 
 def test_repairs_its_objects_and_keeps_other_objects_and_passwords(broker):
