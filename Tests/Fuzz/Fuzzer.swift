@@ -8,7 +8,7 @@ import Foundation
 private enum Fuzzer {
     private static let readers: [String: any FuzzedReader] = [
         "json": FuzzedJSON(), "packed": FuzzedPackedBody(), "amqp": FuzzedProperties(), "csv": FuzzedCSV(),
-        "list": FuzzedList(), "workbook": FuzzedWorkbook(), "zone": FuzzedZone(),
+        "list": FuzzedList(), "tariff": FuzzedTariff(), "workbook": FuzzedWorkbook(), "zone": FuzzedZone(),
     ]
 
     static let reader = CommandLine.arguments.dropFirst().first.flatMap { readers[$0] }

@@ -7,8 +7,8 @@ struct FuzzedJSON: FuzzedReader {
 
     private static let replyTypes: [any (Codable & Sendable).Type] = [
         AlikeAnswer.self, AskAnswer.self, CommandReply.self, CustomerAnswer.self, ExchangeAnswer.self, Forecast.self,
-        GroupAnswer.self, HoldAnswer.self, HolderList.self, OpinionAnswer.self, PriceList.self, PublisherList.self,
-        Quote.self, Report.self, Tariff.self,
+        GroupAnswer.self, HoldAnswer.self, HolderList.self, OfferList.self, OpinionAnswer.self, PriceList.self,
+        PublisherList.self, Quote.self, Report.self, Tariff.self, TariffPreview.self, TariffRevision.self,
     ]
 
     private static let types: [(prefix: String, decode: Decode)] =

@@ -39,7 +39,7 @@ struct FuzzedWorkbook: FuzzedReader {
         }
     }
 
-    private static func packed(_ input: [UInt8]) -> [UInt8] {
+    static func packed(_ input: [UInt8]) -> [UInt8] {
         var archive = ZipWriter()
         for (name, text) in zip(parts, input.split(separator: 0, omittingEmptySubsequences: false))
         where !text.isEmpty {
@@ -50,7 +50,7 @@ struct FuzzedWorkbook: FuzzedReader {
         return archive.take()
     }
 
-    private static func unpacked(_ bytes: [UInt8]) throws -> [UInt8] {
+    static func unpacked(_ bytes: [UInt8]) throws -> [UInt8] {
         let archive = try ZipArchive(path: InputFile.path(with: bytes))
         return try parts.flatMap { try (archive.open($0) ? archive.next() : []) + [0] }
     }
