@@ -24,20 +24,24 @@ struct BrokerLimitTests {
         try await system.broker("PUT", "vhost-limits/\(system.name)/max-connections", #"{"value": 1}"#)
     }
 
-    @Test(
-        "a ready replica has as many connections as the Helm chart states",
-        arguments: TestSystem.services + ["assistant"])
-    func counts(service: String) async throws {
+    @Test("a ready replica has as many connections as the Helm chart states")
+    func counts() async throws {
         let list = try String(contentsOf: projectFile("helm/caramelo/files/services.yaml"), encoding: .utf8)
-        let entry = try #require(list.split(separator: "\n\(service):").last)
-        let stated = try #require(entry.firstMatch(of: /rabbitmq: (\d+)/).flatMap { Int($0.1) })
-        try await TestSystem.with([service]) { system in
-            var open: [String] = []
-            try? await eventually("the broker lists the connections") {
-                open = try await connections(of: system).values.sorted()
-                return open.count == stated
+        try await TestSystem.with([]) { system in
+            for service in TestSystem.services + ["assistant"] {
+                let entry = try #require(list.split(separator: "\n\(service):").last)
+                let stated = try #require(entry.firstMatch(of: /rabbitmq: (\d+)/).flatMap { Int($0.1) })
+                try system.start(service)
+                try await system.ready()
+                var open: [String] = []
+                try? await eventually("the broker lists the connections") {
+                    open = try await connections(of: system).values.sorted()
+                    return open.count == stated
+                }
+                #expect(open.count == stated, "\(service): \(open)")
+                await system.endServices()
+                try await eventually("the connections are closed") { try await connections(of: system).isEmpty }
             }
-            #expect(open.count == stated, "\(open)")
         }
     }
 
@@ -141,7 +145,7 @@ struct BrokerLimitTests {
 
     @Test("replies stay within channel_max")
     func channels() async throws {
-        try await PrivateServers.with("channels") { privateServers in
+        try await PrivateServers.with("channels", only: "rabbitmq") { privateServers in
             try await TestEnvironment.evaluate(
                 "application:set_env(rabbit, channel_max, 4).", in: privateServers.folder)
             try await TestSystem.with(["booking-intake"], servers: privateServers.servers) { system in

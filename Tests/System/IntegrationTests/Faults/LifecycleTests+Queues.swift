@@ -35,7 +35,7 @@ extension LifecycleTests {
 
     @Test("a deleted queue is declared and consumed again")
     func deletedQueue() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(["booking-intake", "pricing"]) { system in
             try await system.broker("DELETE", "queues/\(system.name)/pricing.accepted")
             try await system.declareTopology()
             #expect(try await system.book().status == .confirmed)
@@ -44,7 +44,7 @@ extension LifecycleTests {
 
     @Test("a replaced queue is consumed again, although the broker reports no change")
     func replacedQueue() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let queue = "pricing.accepted"
             let address = try #require(try AMQPAddress.list(system.amqpURL).first)
             var connection = try AMQPConnection(to: address, name: "tests")

@@ -8,7 +8,7 @@ import Testing
 extension RebuildTests {
     @Test("runs on demand, with the current settings for candies")
     func onDemand() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 200)
             try await system.waitUntilSettled(200)
             try await system.expectExactStatistics()

@@ -7,6 +7,8 @@ import Testing
 
 @Suite("Rebuild of the statistics", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct RebuildTests {
+    static let services = ["booking-intake", "pricing", "candy-accounting", "stats"]
+
     @Test("starts when Redis is empty, is shown in reports, and restores exact statistics while new bookings come in")
     func emptyRedis() async throws {
         try await TestSystem.with(hasBrokerUsers: true) { system in
@@ -29,7 +31,7 @@ struct RebuildTests {
 
     @Test("succeeds although stats, candy-accounting and booking-intake are killed meanwhile")
     func killedMeanwhile() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try system.start("stats")
             try system.start("booking-intake")
             try await system.load("a", 3000)
@@ -50,7 +52,7 @@ struct RebuildTests {
 
     @Test("restores candies that were lost with candy-accounting's queue, which verify reports until then")
     func candiesLost() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
             try await system.expectExactStatistics()
@@ -93,7 +95,7 @@ struct RebuildTests {
 
     @Test("is not started by new candy settings, which do not affect candies already counted")
     func newCandySettings() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
             try await system.expectExactStatistics()
@@ -114,7 +116,7 @@ struct RebuildTests {
 
     @Test("starts with a new REPORT_TIME_ZONE, and a replica with the old one stops counting")
     func newTimeZone() async throws {
-        try await TestSystem.with(environment: ["REPORT_TIME_ZONE": "Pacific/Kiritimati"]) { system in
+        try await TestSystem.with(Self.services, environment: ["REPORT_TIME_ZONE": "Pacific/Kiritimati"]) { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
             let old = try #require(system.replicas(of: "stats").first)
@@ -143,7 +145,7 @@ struct RebuildTests {
 
     @Test("starts if Redis has an earlier format without months, refunds and daily counts")
     func earlierFormat() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 200)
             try await system.waitUntilSettled(200)
             try await eventually("it is counted") { try await system.report().bookingsConfirmed > 0 }
@@ -161,7 +163,7 @@ struct RebuildTests {
 
     @Test("ignores a process that was frozen before the rebuild and resumes afterwards")
     func frozen() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             let frozen = try #require(system.replicas(of: "stats").first)
             async let one: Void = system.load("a", 1000)
             try await eventually("it counts") { try await system.report().bookingsConfirmed > 0 }
@@ -179,7 +181,7 @@ struct RebuildTests {
     @Test(
         "keeps rejections for unknown destinations, but not their names")
     func unknownDestinations() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 50)
             let requests = (0..<60).map { number in
                 var request = SampleRequest()
@@ -202,7 +204,7 @@ struct RebuildTests {
 
     @Test("corrects statistics that differ from PostgreSQL, which verify reports until then")
     func verify() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(Self.services) { system in
             try await system.load("a", 100)
             try await system.waitUntilSettled(100)
             try await system.expectExactStatistics()
