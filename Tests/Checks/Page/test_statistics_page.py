@@ -259,7 +259,7 @@ def test_planner_sees_the_flights_that_need_attention(browser, publish, confirmi
     browser.assert_readable("figures-loads", "Los vuelos más vacíos", "Los vuelos más llenos", f"Medellín → {place}")
     assert browser.run("['#emptiest a', '#fullest a'].map(s => document.querySelector(s).innerText)") == ["empty", "full"]
     browser.press("English")
-    browser.press("Next 7")
+    browser.press("Next 7 days")
     browser.assert_readable("figures-loads-english", f"Only {place}", "50%", "$180,000", "$90,000")
     browser.press(f"Medellín → {place}")
     browser.assert_readable("figures-loads-route", "0 of 1 free", "1 of 1 free")

@@ -48,7 +48,7 @@ struct RouteLoadTable {
                 tag("tr") {
                     tag("th", ["scope": "col"]) { context.localized("Route", "Ruta") }
                     for column in LoadColumn.allCases {
-                        tag("th", ["scope": "col", "class": "number"]) { column.name(in: context.language) }
+                        tag("th", ["scope": "col", "class": "number"]) { heading(column) }
                     }
                 }
             }
@@ -70,6 +70,15 @@ struct RouteLoadTable {
             }
         }
         download.buttons
+    }
+
+    /// As in the other tables, a column of amounts names its currency.
+    private func heading(_ column: LoadColumn) -> String {
+        column == .percent ? column.name(in: context.language) : nameAndUnit(column)
+    }
+
+    private func nameAndUnit(_ column: LoadColumn) -> String {
+        column.name(in: context.language) + (column.unit(context.currency.code).map { " (\($0))" } ?? "")
     }
 
     @HTMLBuilder private func cells(_ load: SeatLoad) -> HTML {
@@ -96,9 +105,7 @@ struct RouteLoadTable {
         func cells(_ origin: String, _ destination: String, _ load: SeatLoad) -> [Spreadsheet.Cell] {
             [.text(origin), .text(destination)] + LoadColumn.allCases.map { $0.cell(of: load) }
         }
-        let figures = LoadColumn.allCases.map { column in
-            column.name(in: context.language) + (column.unit(context.currency.code).map { " (\($0))" } ?? "")
-        }
+        let figures = LoadColumn.allCases.map(nameAndUnit)
         let (from, to) = (selection.days.lowerBound, selection.days.upperBound)
         let sheet = Spreadsheet(
             title: context.localized("Loads \(from) to \(to)", "Ocupación \(from) a \(to)"),

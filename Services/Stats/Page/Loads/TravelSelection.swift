@@ -10,9 +10,9 @@ struct TravelSelection {
         var name: LocalizedText {
             switch self {
             case .past: LocalizedText("Past 30 days", "Últimos 30 días")
-            case .week: LocalizedText("Next 7", "Próximos 7")
-            case .fortnight: LocalizedText("Next 14", "Próximos 14")
-            case .month: LocalizedText("Next 30", "Próximos 30")
+            case .week: LocalizedText("Next 7 days", "Próximos 7 días")
+            case .fortnight: LocalizedText("Next 14 days", "Próximos 14 días")
+            case .month: LocalizedText("Next 30 days", "Próximos 30 días")
             }
         }
 
