@@ -86,6 +86,7 @@ struct ExtremeSender {
 }
 
 extension Route {
+    var isErasure: Bool { key == RoutingKey.customerForget }
     var isAboutDeadLetters: Bool { queues == [QueueName.deadLetterOperations] }
 
     /// Whether booking-intake handles the route, or has the data for the reply.

@@ -11,9 +11,7 @@ import Testing
 struct ExtremeValueTests {
     @Test("with an extreme value in any of its fields", arguments: [Route.Kind.command, .query, .event])
     func extremes(kind: Route.Kind) async throws {
-        let seed = SeededGenerator.seed
-        print("CARAMELO_TEST_SEED=\(seed) sends the same extreme values again")
-        var messages = ExtremeMessages(seed: seed)
+        var messages = seededMessages()
         try await TestSystem.with(
             ExtremeSender.services.filter { $0 != "booking-intake" }, hasBrokerUsers: false,
             environment: ["LOG_LEVEL": "info"], isLong: true
@@ -31,10 +29,35 @@ struct ExtremeValueTests {
             try await ExtremeSender(system: system).scheduleUsualFlight()
             #expect(try await system.book(ExtremeSender.seatedRequest).status == .confirmed)
             for route in routes where route.needsIntake {
+                if route.isErasure {
+                    // One erasure searches the dead letters with extreme values. `erasures` sends the others.
+                    try await ExtremeSender(system: system).send(route.key, [#"{"email": "nobody@example.com"}"#])
+                    continue
+                }
                 try await check(route, messages.messages(for: route.key), system)
             }
             #expect(try await system.book(ExtremeSender.seatedRequest).status == .confirmed)
         }
+    }
+
+    /// Each erasure reads the whole store of dead letters, so these do not share a system with the other commands.
+    @Test("with an extreme value in any field of an erasure")
+    func erasures() async throws {
+        var messages = seededMessages()
+        try await TestSystem.with(
+            ExtremeSender.services, hasBrokerUsers: false, environment: ["LOG_LEVEL": "info"], isLong: true
+        ) { system in
+            try await ExtremeSender(system: system).scheduleUsualFlight()
+            let route = try #require(RouteTable.all.first { $0.isErasure })
+            try await check(route, messages.messages(for: route.key), system)
+            #expect(try await system.book(ExtremeSender.seatedRequest).status == .confirmed)
+        }
+    }
+
+    private func seededMessages() -> ExtremeMessages {
+        let seed = SeededGenerator.seed
+        print("CARAMELO_TEST_SEED=\(seed) sends the same extreme values again")
+        return ExtremeMessages(seed: seed)
     }
 
     /// Sends the messages of a route, and requires that enough of the valid messages have an effect.
