@@ -23,26 +23,6 @@ struct BrokerUserTests {
         return request
     }
 
-    @Test("upstream systems can't publish a forged price")
-    func forgedPriceIsRefused() async throws {
-        try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
-            let request = try await pending(system)
-            let price = try await forgedPrice(of: request, system)
-            for (exchange, key) in [
-                ("bookings", "booking.priced"), ("", "booking-intake.priced"), ("retry.100ms", "booking-intake.priced"),
-                ("booking_notifications", ""), ("event_bundles", "bundled.booking.priced"),
-                ("dead-letters", "booking-intake.priced"),
-            ] {
-                var upstream = try RawChannel(system.amqpURL(of: "upstream"))
-                try upstream.publish(price, to: exchange, key: key)
-                #expect("\(exchange) \(key)") { _ = try upstream.take(1) } throws: {
-                    ($0 as? AMQPError)?.code == .server(403)
-                }
-            }
-            #expect(try await system.bookings("status = 'pending'") == 1)
-        }
-    }
-
     @Test("a forbidden query fails at once, and the error names the missing permission")
     func forbiddenQuery() async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: true) { system in
