@@ -118,8 +118,7 @@ struct Ledger {
             query.destination.map { "destination = \($0)" } ?? Listing.isNotForTests("destination")
         if let publisher = query.publisher { filter = "\(filter) AND publisher = \(publisher)" }
         if let travel {
-            let departs: PostgresStatement = "SELECT \(travel.includesFlight) FROM flights f"
-            filter = "\(filter) AND (\(departs) WHERE f.flight_id = entries.flight_id)"
+            filter = "\(filter) AND flight_id IN (SELECT f.flight_id FROM flights f WHERE \(travel.includesFlight))"
         }
         return query.publisher == nil && travel == nil ? "(\(filter))" : "(\(filter)) IS TRUE"
     }
