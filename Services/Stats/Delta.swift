@@ -30,7 +30,7 @@ struct DeltaSet: Sendable {
         case RoutingKey.candyReplayed:
             let candies = try RebuildCandies.read(delivery.body)
             let end = Delta(endOf: candies.part, skipped: candies.skipped, "candies")
-            deltas = candies.candies.map { Delta($0, clock) } + [end]
+            deltas = candies.candies.map { Delta($0, clock, isReplayed: true) } + [end]
             generation = candies.generation
         default:
             let outcome = try BookingOutcome(bodyOf: delivery)
@@ -55,6 +55,7 @@ struct Delta: Sendable {
     /// values for the chunk's checksums follow: the price, the time of the confirmation and the time of the event.
     private var values: [Int]
     /// The reason for a rejection. It is empty for an unknown reason, which keeps the number of counters small.
+    /// For candies, it is `replayed` if they come from a rebuild.
     private var reason = ""
 
     /// The arguments for the script.
@@ -91,11 +92,12 @@ struct Delta: Sendable {
     }
 
     /// Creates the delta for a booking's candies, which count on the day of the confirmation.
-    init(_ candies: CandyAccounted, _ clock: LocalClock) {
+    init(_ candies: CandyAccounted, _ clock: LocalClock, isReplayed: Bool = false) {
         let day = clock.day(of: candies.confirmedAt).description
         groupingKey = ["candies", Self.chunk(candies.bookingNumber), candies.destination, day, day, ""]
         bookings = [candies.bookingNumber]
         values = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
+        if isReplayed { reason = "replayed" }
     }
 
     /// Creates the marker that a part of a rebuild, and the `skipped` empty parts before it, are completely counted.

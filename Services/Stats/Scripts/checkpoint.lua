@@ -181,7 +181,7 @@ if is_first_delivery and not get('missed') then
     if untaxed > 0 and not is_growing then
         begin(generation, false)
         local to = math.min((last_chunk + 1) * PARTS_OF_CHUNK - 1, last_part)
-        return ask(first_chunk * PARTS_OF_CHUNK, to, 'taxes are missing')
+        return ask(first_chunk * PARTS_OF_CHUNK, to, TAXES_ARE_MISSING)
     end
 end
 return reply()

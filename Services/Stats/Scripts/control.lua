@@ -63,6 +63,8 @@
 --   replayed:KIND    one bit for each part of the current rebuild that has been counted. Each further 2^20 parts
 --                    have a key 'replayed:KIND:N', and the set 'replayed' lists those.
 local C = 'stats:control'
+-- The reason for a replay that only adds the ledger's taxes.
+local TAXES_ARE_MISSING = 'taxes are missing'
 local function now()
     local time = redis.call('TIME')
     return string.format('%.0f', time[1] * 1000 + math.floor(time[2] / 1000))

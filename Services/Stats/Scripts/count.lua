@@ -168,7 +168,9 @@ for i = 5, #ARGV, DELTA_WIDTH do
             add(publisher_of(chunk, places, publisher, false), destination, day, 1, statistics)
         end
     elseif kind == 'candies' then
-        if first_time(kind, chunk, places) then
+        -- A replay applies today's age limit, which must not change past months when only their taxes are missing.
+        local is_unwanted = reason == 'replayed' and get('why') == TAXES_ARE_MISSING
+        if not is_unwanted and first_time(kind, chunk, places) then
             redis.call('HSET', candies_at(chunk, places), places, candy_count .. ':' .. amount)
             if seen('confirmed', chunk, places) and not seen('cancelled', chunk, places) then
                 add(publisher_of(chunk, places, '', true), destination, day, 1, candies_of(chunk, places))

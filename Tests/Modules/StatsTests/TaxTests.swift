@@ -63,7 +63,8 @@ struct TaxTests {
                 FiguresCheckpoint(checkpoint: number, madeAt: time, lastBooking: last, eventsWaiting: 0, chunks: []))
         }
         #expect(try await checkpoint(1, last: 0) == nil)
-        try await stats.count(sales.map(SampleMessage.init) + sales.map { SampleMessage($0.sampleCandies) })
+        // The first passenger was too old for candies, but is replayed with them, as under a higher age limit.
+        try await stats.count(sales.map(SampleMessage.init) + [SampleMessage(sales[1].sampleCandies)])
         try await removeTaxes(from: stats)
         try await stats.count([SampleMessage(refund)])
         let before = try await stats.report(months)
