@@ -110,20 +110,31 @@ struct SalesCommand: AsyncParsableCommand {
     private func sums<Reply: Decodable & Sendable>(
         _ key: String, by grouping: LedgerSummary.Grouping, next: KeyPath<Reply, String?>
     ) async throws -> [Reply]? {
-        try await broker.withClient { client throws(ClientError) -> [Reply]? in
-            guard try await client.publisher() == nil else { return nil }
+        var sums: [Reply]?
+        try await broker.connected { client throws(ClientError) in
+            guard try await client.publisher() == nil else { return .success }
             var pages: [Reply] = []
             var after: String?
             repeat {
-                let reply = try await client.ask(
+                let body = try await client.ask(
                     key, JSON.encode(query(after: after, by: grouping)), timeout: broker.timeout)
-                guard case .answered(let page)? = try? Answer<Reply>(reply) else { return nil }
-                pages.append(page)
-                after = page[keyPath: next]
+                switch try Answer<Reply>(body) {
+                case .failed(let reply): return reply.code == .invalidRequest ? .success : report(reply, body)
+                case .answered(let page):
+                    pages.append(page)
+                    after = page[keyPath: next]
+                }
             } while after != nil
             if !broker.json { try await broker.requireInstallation(by: client) }
-            return pages
+            sums = pages
+            return .success
         }
+        return sums
+    }
+
+    private func report(_ failure: CommandReply, _ body: [UInt8]) -> ExitCode {
+        if broker.json { Output.standard.line(body) } else { broker.explain(failure) }
+        return .failure
     }
 
     /// Passes each page of the ledger to `use`, with the reply's body. All pages share one connection.
@@ -134,9 +145,7 @@ struct SalesCommand: AsyncParsableCommand {
                 let body = try await broker.send(
                     SalesQuery.routingKey, JSON.encode(query(after: after)), by: client, timeout: broker.timeout)
                 switch try Answer<SalesList>(body) {
-                case .failed(let reply):
-                    if broker.json { Output.standard.line(body) } else { broker.explain(reply) }
-                    return .failure
+                case .failed(let reply): return report(reply, body)
                 case .answered(let page):
                     if !broker.json { try await broker.requireInstallation(by: client) }
                     do throws(ExitCode) { try use(page, body) } catch { return error }
