@@ -21,7 +21,7 @@ with_own_servers() {
     in_cluster create secret generic caramelo-postgresql --from-literal=url=postgres://bookings:secret@servers/bookings
     in_cluster create secret generic caramelo-redis --from-literal=url=rediss://:secret@servers:6380/0
     in_cluster create secret generic caramelo-ca --from-file="$scratch/ca.crt"
-    install -f helm/caramelo/values-production.yaml --set defaults.autoscaling.type=none,monitoring.enabled=false \
+    install_chart -f helm/caramelo/values-production.yaml --set defaults.autoscaling.type=none,monitoring.enabled=false \
         --set-string services.booking-intake.env.BROKER_FAILOVER_SECONDS=30,services.notifier.env.MAIL_WITHOUT_SERVER=log
     passes_helm_test
     are_ready

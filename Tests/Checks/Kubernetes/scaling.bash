@@ -5,7 +5,7 @@ has_keda() { kubectl get apiservice v1beta1.external.metrics.k8s.io -o 'jsonpath
 install_with_keda() {
     in_cluster create secret generic caramelo-ca --from-file="$scratch/ca.crt"
     in_cluster create secret generic caramelo-smtp --from-literal=url=smtp://bookings:secret@mail:587
-    install --set defaults.autoscaling.type=keda,defaults.autoscaling.max=3,caSecret=caramelo-ca,chaos.rate=5 \
+    install_chart --set defaults.autoscaling.type=keda,defaults.autoscaling.max=3,caSecret=caramelo-ca,chaos.rate=5 \
         --set services.booking-intake.resources.requests.cpu=100m,services.booking-intake.resources.limits.cpu=100m
     are_ready
     eventually reads_all_triggers
