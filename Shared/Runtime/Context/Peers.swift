@@ -39,8 +39,11 @@ package struct Peers: Sendable {
 
     /// The number of replicas that consume the health queue, usually including this replica; `nil` if it is unknown.
     package func count() async -> Int? {
-        guard let reporter else { return nil }
-        return await inspector?.queueCounts(of: QueueName.health(of: reporter))?.consumers
+        guard let reporter, let inspector else { return nil }
+        let queue = QueueName.health(of: reporter)
+        // The job that looks for missing queues begins only after the startup, which may be waiting for this count.
+        if let part = service.topology.missing.queue(queue) { await inspector.refresh(part) }
+        return await inspector.queueCounts(of: queue)?.consumers
     }
 
     /// Queries the other replicas. Each call opens a temporary connection, so do not call this method frequently.

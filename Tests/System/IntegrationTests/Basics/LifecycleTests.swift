@@ -24,6 +24,22 @@ struct LifecycleTests {
         }
     }
 
+    @Test("booking-intake starts when the operator has declared the health queue that was missing")
+    func startBeforeSetup() async throws {
+        try await TestSystem.with(["pricing"]) { system in
+            // pricing has declared the topology, and must not restore the queue.
+            let pricing = try #require(system.replicas(of: "pricing").first)
+            pricing.signal(SIGTERM)
+            await pricing.end()
+            let queue = "queues/\(system.name)/booking-intake.health"
+            try await system.broker("DELETE", queue)
+            let intake = try system.start("booking-intake", environment: ["AMQP_TOPOLOGY": "check"])
+            try await eventually("booking-intake waits") { intake.logged.contains("has not reported its database") }
+            try await system.broker("PUT", queue, #"{"durable": true}"#)
+            try await eventually("booking-intake is ready") { try await intake.get("readyz").status == 200 }
+        }
+    }
+
     @Test("after SIGTERM a service finishes its current work, requeues the rest, and exits with status 0")
     func drain() async throws {
         try await TestSystem.with { system in
