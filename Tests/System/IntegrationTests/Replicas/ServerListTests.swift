@@ -25,9 +25,10 @@ struct ServerListTests {
         }
 
         func adopt(_ options: String...) async throws -> (status: Int32, text: String) {
+            let settings = ["AMQP_URL": system.amqpURL(of: "booking-intake"), "DATABASE_URL": url]
             let done = try await run(
                 TestEnvironment.binaries + "/booking-intake", ["--adopt-database"] + options,
-                environment: system.environment.merging(["DATABASE_URL": url]) { $1 })
+                environment: system.environment.merging(settings) { $1 })
             return (done.status, done.output + done.errors)
         }
     }
