@@ -70,6 +70,8 @@ struct Bench: LongRun {
     var flights: Int?
     @Option(help: "The number of replicas of each service.")
     var replicas = 1
+    @Flag(help: "First set a tariff of 69 rules, with weekly fares and with steps by load and time.")
+    var tariff = false
     @Flag(
         help: """
             Measure instead the latency while a service or PostgreSQL is slow or down, at the first of --rates \
@@ -123,10 +125,10 @@ struct Bench: LongRun {
         }
         if scaling { try validateScaling() }
         let hasExtras = backlog != nil || mails != nil || flights != nil
-        let isPrivate = why || hasExtras || replicas > 1
+        let isPrivate = why || hasExtras || replicas > 1 || tariff
         guard against == nil || !isPrivate else {
             throw ValidationError(
-                "--against only sends load: omit --why, --backlog, --mails, --flights and --replicas.")
+                "--against only sends load: omit --why, --backlog, --mails, --flights, --replicas and --tariff.")
         }
         guard against == nil || !latencyKinds.contains(.sale) else {
             throw ValidationError(
@@ -134,9 +136,10 @@ struct Bench: LongRun {
         }
         guard against != nil || !yes else { throw ValidationError("--yes requires --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }
-        let hasDefaultLoad = kinds == nil && !allKinds && mails == nil && flights == nil
+        let hasDefaultLoad = kinds == nil && !allKinds && mails == nil && flights == nil && !tariff
         guard !why || hasDefaultLoad else {
-            throw ValidationError("--why sends plain requests: omit --kinds, --all-kinds, --mails and --flights.")
+            throw ValidationError(
+                "--why sends plain requests: omit --kinds, --all-kinds, --mails, --flights and --tariff.")
         }
         let hasPrivateWork = against == nil && (hasExtras || starts > 0)
         let hasWork = rounds > 0 || !rates.perSecond.isEmpty || hasPrivateWork
@@ -151,7 +154,7 @@ struct Bench: LongRun {
             ("--flights", flights != nil), ("--kinds", kinds != nil), ("--mails", mails != nil),
             ("--rates", rates.perSecond != defaults.rates.perSecond), ("--replicas", replicas != defaults.replicas),
             ("--rounds", rounds != defaults.rounds), ("--seconds", seconds != defaults.seconds),
-            ("--starts", starts != defaults.starts), ("--why", why),
+            ("--starts", starts != defaults.starts), ("--tariff", tariff), ("--why", why),
         ]
         if let (name, _) = others.first(where: \.1) { throw ValidationError("--scaling does not take \(name).") }
     }

@@ -24,6 +24,8 @@ final class Catalog: Sendable {
         }
     }
 
+    func setTariff(_ tariff: TariffSet) async throws { _ = try await ask(tariff) }
+
     func schedule(_ new: [FlightSchedule]) async throws {
         // Record the ids before sending, so that an interrupted run also cancels these flights.
         flights.withLock { $0 += new.map(\.flightID) }

@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloHarness
 
 /// A benchmark that starts its own services on the private servers.
@@ -26,6 +27,11 @@ struct PrivateRun: Sendable {
             amqpURL: testbed.system.amqpURL, hasDurableQueue: true, testbed: testbed, log: log)
         try await session.catalog.createDestinations()
         var results = Results(.init(replicas: options.replicas, deployment: nil))
+        if options.tariff {
+            let tariff = TariffSet(seasonTo: session.requests.destinationsWithFlights)
+            try await session.catalog.setTariff(tariff)
+            results.setup.tariffRules = tariff.rules.count
+        }
         try await LoadRun(options: options, log: log).run(session, into: &results)
         if let mails = options.mails { results.mails = try await Mailing.measure(mails, testbed, session) }
         if let backlog = options.backlog {

@@ -13,9 +13,11 @@ struct Results: Codable, Sendable {
         let replicas: Int?
         /// The broker URL given with `--against`, without credentials.
         let deployment: String?
+        /// Nil if the run has set no tariff.
+        var tariffRules: Int?
     }
 
-    let setup: Setup
+    var setup: Setup
     /// The warm-up is not measured, but its outcomes and replies must also be correct.
     var isWarmUpComplete = true
     /// The rounds in which requests were sent as fast as the broker confirmed them.

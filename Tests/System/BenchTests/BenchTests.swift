@@ -46,7 +46,7 @@ struct BenchTests {
         try await PrivateServers.with("bench") { own in
             let (results, page, progress) = try await bench(
                 "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200",
-                "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20", "--flights", "11000",
+                "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20", "--flights", "11000", "--tariff",
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
             let kinds = [
@@ -63,7 +63,7 @@ struct BenchTests {
             #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
             #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])
             for measurement in throughput.dropLast() { checkTotals(measurement, sent: 300) }
-            #expect(page.contains("Processor time per search"))
+            #expect(page.contains("Processor time per search") && page.contains("a tariff of 69 rules"))
             let sales = throughput.first?["sales"] as? [String: Any]
             #expect(sales?["count"] as? Int == 75)
             #expect(sales?["mails"] as? Int == 150)
@@ -164,6 +164,7 @@ struct BenchTests {
             (["--seconds", "0"], "--seconds must be from"), (["--backlog", "9"], "--backlog must be from"),
             (["--against", "amqp://x", "--why"], "--against only sends load"),
             (["--against", "amqp://x", "--mails", "10"], "--against only sends load"),
+            (["--against", "amqp://x", "--tariff"], "--against only sends load"),
             (["--kinds", "day,night"], "'night' is not a kind"), (["--kinds", "day,day"], "named twice"),
             (["--mails", "9"], "--mails must be from"), (["--why", "--kinds", "day"], "--why sends plain requests"),
             (["--flights", "1000"], "--flights must be from"), (["--flights", "2500"], "a multiple of 1000"),

@@ -89,6 +89,7 @@ extension Results.Setup {
         let location =
             deployment ?? "\(processors) processors (\(processor)), \(gigabytes) GB, servers on the same machine"
         let replicas = replicas.map { ", \($0) of each service" } ?? ""
-        return "\(location)\(replicas), \(at)"
+        let tariff = tariffRules.map { ", a tariff of \($0) rules" } ?? ""
+        return "\(location)\(replicas)\(tariff), \(at)"
     }
 }
