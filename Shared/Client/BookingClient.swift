@@ -148,9 +148,7 @@ public final class BookingClient: Sendable {
         _ routingKey: String, _ body: [UInt8], id: String? = nil, timeout: Duration,
         takes: @escaping @Sendable ([UInt8]) -> Bool = { _ in true }
     ) async throws(ClientError) -> [UInt8] {
-        let correlationID = UUID().uuidString.lowercased()
-        let message = ClientMessage(routingKey, body, messageID: id ?? correlationID, correlationID: correlationID)
-        return try await reply(to: PendingQuery(message, isAwaited: takes), timeout: timeout)
+        try await reply(to: PendingQuery(Self.message(routingKey, body, id: id), isAwaited: takes), timeout: timeout)
     }
 
     /// Encodes and sends a command or query with an explicit routing key, and decodes the reply as `type`. Use it to
@@ -159,7 +157,16 @@ public final class BookingClient: Sendable {
     public func ask<Value: Decodable & Sendable>(
         _ routingKey: String, _ question: some Encodable, as type: Value.Type, id: String? = nil, timeout: Duration
     ) async throws(ClientError) -> Answer<Value> {
-        let body = try await ask(routingKey, JSON.encode(question), id: id, timeout: timeout)
+        try await ask(routingKey, question, as: type, id: id, timeout: timeout, resends: true)
+    }
+
+    /// - Parameter resends: if false, the message is sent again only after the loss of the connection.
+    package func ask<Value: Decodable & Sendable>(
+        _ routingKey: String, _ question: some Encodable, as type: Value.Type, id: String? = nil, timeout: Duration,
+        resends: Bool
+    ) async throws(ClientError) -> Answer<Value> {
+        let pending = PendingQuery(Self.message(routingKey, JSON.encode(question), id: id)) { _ in true }
+        let body = try await reply(to: pending, timeout: timeout, resends: resends)
         do {
             return try JSON.decode(Answer<Value>.self, from: body, limit: .max)
         } catch {
@@ -167,8 +174,13 @@ public final class BookingClient: Sendable {
         }
     }
 
-    /// Sends a pending message, and resends it at doubling intervals until the awaited reply arrives.
-    func reply(to pending: PendingQuery, timeout: Duration) async throws(ClientError) -> [UInt8] {
+    private static func message(_ routingKey: String, _ body: [UInt8], id: String?) -> ClientMessage {
+        let correlationID = UUID().uuidString.lowercased()
+        return ClientMessage(routingKey, body, messageID: id ?? correlationID, correlationID: correlationID)
+    }
+
+    /// Sends a pending message, and by default resends it at doubling intervals until the awaited reply arrives.
+    func reply(to pending: PendingQuery, timeout: Duration, resends: Bool = true) async throws(ClientError) -> [UInt8] {
         if let problem = pending.message.problem { throw .unsendable(problem) }
         pendingQueries.add(pending)
         let sending = Task {
@@ -183,7 +195,7 @@ public final class BookingClient: Sendable {
         let resendTimer = Task {
             // A language model may take 20 s to reply, and each resent copy of the query costs that much again.
             var delay = Duration.seconds(pending.message.routingKey == RoutingKey.queryAsk ? 25 : 2)
-            while (try? await Task.sleep(for: delay)) != nil {
+            while resends, (try? await Task.sleep(for: delay)) != nil {
                 pending.resend()
                 delay *= 2
             }

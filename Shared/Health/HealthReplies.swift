@@ -119,11 +119,12 @@ package struct HealthReplies: Sendable {
     }
 
     static func reply(
-        of reporter: HealthReporter, to query: HealthQuery = HealthQuery(), by client: BookingClient, timeout: Duration
+        of reporter: HealthReporter, to query: HealthQuery = HealthQuery(), by client: BookingClient, timeout: Duration,
+        resends: Bool = true
     ) async -> Result<ServiceHealth, ClientError> {
         do throws(ClientError) {
             let response = try await client.ask(
-                reporter.routingKey, query, as: ServiceHealth.self, timeout: timeout)
+                reporter.routingKey, query, as: ServiceHealth.self, timeout: timeout, resends: resends)
             switch response {
             case .answered(let health): return .success(health)
             case .failed(let reply): return .failure(.unreadable(reply.detail ?? reply.code?.rawValue ?? "a refusal"))

@@ -5,6 +5,8 @@ import signal
 
 import pytest
 
+from Live.users import connect
+
 SERVICE = "stats"
 
 
@@ -47,6 +49,10 @@ def test_shows_a_frozen_replica_in_spanish(page, running):
     shows(page, ".incidents", "notifier ganó una réplica")
     frozen.process.send_signal(signal.SIGSTOP)
     page.assert_readable("health-frozen", "notifier: una réplica dejó de responder", "sin respuesta")
+    shows(page, ".incidents", "notifier perdió una réplica")
+    with connect(running.env["AMQP_URL"]) as connection:
+        consumers = connection.channel().queue_declare("notifier.health", passive=True).method.consumer_count
+    assert consumers == 1, "the replica counts as lost before the broker has disconnected it"
     frozen.process.send_signal(signal.SIGCONT)
     shows(page, ".card.mails", "recuperado")
     frozen.stop()
