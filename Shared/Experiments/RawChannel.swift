@@ -45,9 +45,9 @@ package struct RawChannel: ~Copyable {
         try connection.consume(queue, prefetch: 500, channel: 1)
     }
 
-    /// Consumes an existing queue with a prefetch of one.
-    package mutating func consume(_ queue: String, priority: Int32 = 0) throws {
-        try connection.consume(queue, prefetch: 1, channel: 1, arguments: ["x-priority": .int(Int64(priority))])
+    /// Consumes an existing queue.
+    package mutating func consume(_ queue: String, priority: Int32 = 0, prefetch: UInt16 = 1) throws {
+        try connection.consume(queue, prefetch: prefetch, channel: 1, arguments: ["x-priority": .int(Int64(priority))])
     }
 
     /// Consumes a classic queue that the broker deletes with the connection.

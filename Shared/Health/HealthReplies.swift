@@ -102,7 +102,8 @@ package struct HealthReplies: Sendable {
     /// Sends a query for each consumer of a service's health queue. The broker distributes the queries round-robin.
     private mutating func ask(_ reporters: [HealthReporter], by client: BookingClient, timeout: Duration) async {
         let tasks = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
-            (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout) })
+            let resends = replicas(of: reporter) == 1
+            return (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout, resends: resends) })
         }
         var latest: [HealthReporter: [String: ServiceHealth]] = [:]
         unanswered.subtract(reporters)
@@ -118,9 +119,11 @@ package struct HealthReplies: Sendable {
         byService.merge(latest.mapValues { Array($0.values) }) { $1 }
     }
 
+    /// - Parameter resends: must be false for a query that is meant for one of several replicas. Another replica would
+    ///   answer the copy, and so hide a frozen replica.
     static func reply(
         of reporter: HealthReporter, to query: HealthQuery = HealthQuery(), by client: BookingClient, timeout: Duration,
-        resends: Bool = true
+        resends: Bool
     ) async -> Result<ServiceHealth, ClientError> {
         do throws(ClientError) {
             let response = try await client.ask(

@@ -40,7 +40,6 @@ package final class HealthSampler: Sendable {
     }
 
     private func ask(_ reporter: HealthReporter, _ query: HealthQuery, at sent: Double) async {
-        // Another replica would answer a resent query, and the frozen replica that holds the query would count as lost.
         let result = await HealthReplies.reply(
             of: reporter, to: query, by: client, timeout: .seconds(RecentReplies.timeout), resends: false)
         recent.withLock { $0.record(result, of: reporter, askedAt: sent, at: now) }

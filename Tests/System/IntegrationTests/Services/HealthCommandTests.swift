@@ -46,6 +46,23 @@ struct HealthCommandTests {
         }
     }
 
+    @Test("note a replica that receives queries without replying")
+    func silentReplica() async throws {
+        try await TestSystem.with(hasBrokerUsers: false) { system in
+            // Two checks, because each can begin at another position of the broker's round-robin.
+            try await eventually("two consecutive checks note the replica") {
+                var silent = try RawChannel(system.amqpURL)
+                try silent.consume(QueueName.health(of: .pricing), prefetch: 32)
+                for _ in 1...2 {
+                    let report = try await system.health().text
+                    guard report.contains(#""replica_silent""#) else { throw TestFailure(report) }
+                    try silent.hold()
+                }
+                return true
+            }
+        }
+    }
+
     /// Waits until `bookings health` exits with `status` and prints all of `texts`.
     private func expect(_ system: TestSystem, status: Int32, _ texts: String...) async throws {
         let environment = ["AMQP_URL": system.amqpURL(of: "stats")]
