@@ -99,7 +99,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         role.connectionClosed(nil)
         if let connection = connection.take() { connection.close() }
         report(.stopped)
-        resumeConnectWaiters(AMQPError(.connectionLost, "the connection was closed"))
+        resumeConnectWaiters(.stopped)
         resumeCloseWaiter()
         for task in readyWaiters { task.resume() }
         readyWaiters = []
@@ -132,10 +132,13 @@ package actor BrokerConnection<Role: ConnectionRole> {
     /// Returns when the connection is open.
     /// - Throws: the last node's error, once each node has been tried.
     package func connect() async throws(AMQPError) {
-        guard connection == nil else { return }
-        if isStopping { throw AMQPError(.connectionLost, "the connection was closed") }
-        start()
-        if let error = await withCheckedContinuation({ connectWaiters.append($0) }) { throw error }
+        let error: AMQPError? = await withCheckedContinuation { waiter in
+            if connection != nil { return waiter.resume(returning: nil) }
+            if isStopping { return waiter.resume(returning: .stopped) }
+            connectWaiters.append(waiter)
+            start()
+        }
+        if let error { throw error }
     }
 
     /// Returns when the connection is open and its role is ready.
@@ -216,6 +219,10 @@ package actor BrokerConnection<Role: ConnectionRole> {
         for task in readyWaiters { task.resume() }
         readyWaiters = []
     }
+}
+
+extension AMQPError {
+    fileprivate static let stopped = AMQPError(.connectionLost, "the connection was closed")
 }
 
 /// Delays between attempts to reach a server.

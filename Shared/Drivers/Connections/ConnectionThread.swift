@@ -8,6 +8,9 @@ import Glibc
 /// keeps its waits off Swift's cooperative pool. A new job wakes the thread at once through a pipe. Tasks may prefer
 /// this executor too, to use a connection without changing threads.
 ///
+/// Other jobs of the actor can run between a call of `withCheckedContinuation` and its body. A task must therefore test
+/// the condition that it waits for inside that body, or it can miss the change and wait forever.
+///
 /// The conformance to `Sendable` is unchecked. A lock guards the mutable state, and all other properties are set before
 /// the thread starts.
 package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Sendable {
