@@ -7,11 +7,13 @@ import Foundation
 package struct RawChannel: ~Copyable {
     private var connection: AMQPConnection
 
-    /// - Parameter node: the index of the node among those in the URL, modulo their number.
-    package init(_ url: String, node: Int = 0) throws {
+    /// - Parameters:
+    ///   - node: the index of the node among those in the URL, modulo their number.
+    ///   - rpcSeconds: the timeout of each call. The default outlasts a broker on a busy machine.
+    package init(_ url: String, node: Int = 0, rpcSeconds: Int = Int(hangSeconds)) throws {
         let addresses = try BrokerAddresses.find(option: url)
         let address = addresses[node % addresses.count]
-        let connection = try AMQPConnection(to: address, name: "tests-raw")
+        let connection = try AMQPConnection(to: address, name: "tests-raw", rpcSeconds: rpcSeconds)
         try connection.openChannel(1)
         self.connection = connection
     }

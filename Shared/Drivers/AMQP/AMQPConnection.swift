@@ -4,10 +4,10 @@ import Glibc
 
 /// An open connection to one RabbitMQ node.
 ///
-/// It is not thread-safe. No call waits longer than ``Limits/rpcSeconds``, or two heartbeats if the network is silent.
+/// It is not thread-safe. No call waits longer than its `rpcSeconds`, or two heartbeats if the network is silent.
 @safe package struct AMQPConnection: ~Copyable {
     package enum Limits {
-        /// The timeout, in seconds, for connecting, for logging in, and for each synchronous method.
+        /// The default timeout of a call, in seconds.
         package static let rpcSeconds = 10
         /// The heartbeat interval in seconds. The connection counts as lost after two intervals without traffic.
         package static let heartbeatSeconds: Int32 = 10
@@ -33,13 +33,15 @@ import Glibc
     ///   - onlyReads: whether the connection never publishes. Such a connection accepts frames above the negotiated
     ///     size. The broker adds headers to a redelivered message, which can make its frame too large, and librabbitmq
     ///     would then close the connection at every redelivery.
+    ///   - rpcSeconds: the timeout for connecting, for logging in, and for each synchronous method.
     /// - Throws: ``AMQPError`` if the node is unavailable, refuses the login, has no such vhost, or has an untrusted
     ///   certificate.
     package init(
         to address: AMQPAddress, name: String, onlyReads: Bool = false,
-        heartbeatSeconds: Int32 = Limits.heartbeatSeconds
+        heartbeatSeconds: Int32 = Limits.heartbeatSeconds, rpcSeconds: Int = Limits.rpcSeconds
     ) throws(AMQPError) {
-        let state = try unsafe Self.logIn(to: address, name: name, heartbeatSeconds: heartbeatSeconds)
+        let state = try unsafe Self.logIn(
+            to: address, name: name, heartbeatSeconds: heartbeatSeconds, rpcSeconds: rpcSeconds)
         unsafe self.state = unsafe state
         if onlyReads {
             unsafe amqp_tune_connection(state, amqp_get_channel_max(state), 262_144, amqp_get_heartbeat(state))
@@ -50,11 +52,11 @@ import Glibc
     }
 
     private static func logIn(
-        to address: AMQPAddress, name: String, heartbeatSeconds: Int32
+        to address: AMQPAddress, name: String, heartbeatSeconds: Int32, rpcSeconds: Int
     ) throws(AMQPError) -> amqp_connection_state_t {
         guard let state = unsafe amqp_new_connection() else { throw AMQPError(.connectionLost, "out of memory") }
         do throws(AMQPError) {
-            try unsafe open(state, to: address)
+            try unsafe open(state, to: address, rpcSeconds: rpcSeconds)
             let reply = unsafe caramelo_amqp_login(
                 state, address.vhost, Int32(defaultFrameSize), heartbeatSeconds, name, address.user, address.password)
             let target = "\(address.authority), vhost '\(address.vhost)', as '\(address.user)'"
@@ -70,12 +72,14 @@ import Glibc
         return unsafe state
     }
 
-    private static func open(_ state: amqp_connection_state_t, to address: AMQPAddress) throws(AMQPError) {
+    private static func open(
+        _ state: amqp_connection_state_t, to address: AMQPAddress, rpcSeconds: Int
+    ) throws(AMQPError) {
         let target = address.authority
         guard let socket = unsafe address.isTLS ? amqp_ssl_socket_new(state) : amqp_tcp_socket_new(state)
         else { throw AMQPError(.connectionLost, "cannot create a socket for \(target)") }
         if address.isTLS { try unsafe configureTLS(socket, with: address.files) }
-        var timeout = timeval(tv_sec: Limits.rpcSeconds, tv_usec: 0)
+        var timeout = timeval(tv_sec: rpcSeconds, tv_usec: 0)
         unsafe amqp_set_handshake_timeout(state, &timeout)
         unsafe amqp_set_rpc_timeout(state, &timeout)
         let status = unsafe amqp_socket_open_noblock(socket, address.host, Int32(address.port), &timeout)

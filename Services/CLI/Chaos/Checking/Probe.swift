@@ -83,7 +83,7 @@ package final class Probe: Sendable {
     }
 
     private func receiveEvents(at node: Int) throws {
-        var raw = try RawChannel(url, node: node)
+        var raw = try RawChannel(url, node: node, rpcSeconds: AMQPConnection.Limits.rpcSeconds)
         for (index, source) in sources.enumerated() {
             try raw.listen("\(name)-\(index)", to: source.exchange, key: source.key, expires: .seconds(600))
         }

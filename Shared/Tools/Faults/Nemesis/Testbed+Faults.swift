@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import CarameloHarness
 import CarameloRuntime
@@ -102,7 +103,7 @@ extension Testbed {
         if retrySchedule.delays.contains(where: { $0.name == queue }),
             let declared = Topology(retrySchedule: retrySchedule).queues.first(where: { $0.name == queue })
         {
-            var channel = try RawChannel(amqpURL)
+            var channel = try RawChannel(amqpURL, rpcSeconds: AMQPConnection.Limits.rpcSeconds)
             let waiting = try channel.waiting(in: queue, arguments: declared.arguments.mapValues(\.amqp))
             channel.close()
             if waiting > 0 { return }

@@ -22,7 +22,8 @@ struct FullQueueTests {
             )
             try await eventually("the lower limit") { try await limit() == 10_000 }
 
-            var connection = try AMQPConnection(to: try AMQPAddress(url: system.amqpURL), name: "tests")
+            let address = try AMQPAddress(url: system.amqpURL)
+            var connection = try AMQPConnection(to: address, name: "tests", rpcSeconds: Int(hangSeconds))
             try connection.openChannel(1)
             try connection.selectConfirms(channel: 1)
             var confirmed = 0

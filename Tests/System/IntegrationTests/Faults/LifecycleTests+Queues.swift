@@ -47,7 +47,7 @@ extension LifecycleTests {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let queue = "pricing.accepted"
             let address = try #require(try AMQPAddress.list(system.amqpURL).first)
-            var connection = try AMQPConnection(to: address, name: "tests")
+            var connection = try AMQPConnection(to: address, name: "tests", rpcSeconds: Int(hangSeconds))
             try connection.openChannel(1)
             try connection.deleteQueue(queue, channel: 1)
             try connection.declareQueue(queue, arguments: ["x-queue-type": .text("quorum")], channel: 1)

@@ -14,7 +14,7 @@ extension DeadLetterTests {
         _ queue: String, _ system: TestSystem, _ arguments: AMQPTable = [:]
     ) throws -> AMQPConnection {
         let address = try #require(try AMQPAddress.list(system.amqpURL).first)
-        var connection = try AMQPConnection(to: address, name: "tests")
+        var connection = try AMQPConnection(to: address, name: "tests", rpcSeconds: Int(hangSeconds))
         try connection.openChannel(1)
         try connection.consume(queue, prefetch: 1, channel: 1, arguments: arguments)
         return connection

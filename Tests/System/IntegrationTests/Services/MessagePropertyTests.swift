@@ -63,7 +63,7 @@ struct MessagePropertyTests {
             try await TestEnvironment.evaluate(
                 "application:set_env(rabbit, frame_max, 8192).", in: privateServers.folder)
             let address = try #require(try AMQPAddress.list(privateServers.servers.amqpURL(vhost: "")).first)
-            var connection = try AMQPConnection(to: address, name: "tests")
+            var connection = try AMQPConnection(to: address, name: "tests", rpcSeconds: Int(hangSeconds))
             try connection.openChannel(1)
             try connection.selectConfirms(channel: 1)
             let queue = try connection.declareQueue("", isDurable: false, channel: 1).name
