@@ -43,6 +43,9 @@ final class DatabaseMemory: Sendable {
     }
 
     private func wait(until isDone: () -> Bool) async throws {
+        if isDone() { return }
+        // The timeout excludes the connection's setup, because declaring the topology can take longer.
+        try await connect()
         let deadline = ContinuousClock.now + Self.timeout
         while !isDone() {
             try await connect()
